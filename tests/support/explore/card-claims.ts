@@ -1,9 +1,9 @@
 /** Compares the texts of the card with those of the drawn picture, before and after a tap. */
 import { MS, type Micros } from '../../../sim/kernel/time.ts'
-import { frameAt, type Run } from '../../../sim/run/run.ts'
+import { forkRun, frameAt, type Run } from '../../../sim/run/run.ts'
 import { drawPicture, textsOf, type Picture } from './picture.ts'
 import type { Action, Start } from './types.ts'
-import { settleTimeOf, withActions, type CardReader } from './visitor.ts'
+import { serviceAt, settleTimeOf, withActions, type CardReader } from './visitor.ts'
 
 const NUMBER = String.raw`(?<![\w=,])(\d+(?: \d{3})*)`
 const WRITES = String.raw`(?:(?:achat|commande|requête|écriture|message)s? )?`
@@ -12,7 +12,7 @@ const LOST = new RegExp(String.raw`${NUMBER} ${WRITES}(?:(?:confirmé|acquitté)
 /** The pile of a former primary that has rejoined the new one. */
 const ERASED = new RegExp(`${NUMBER} effacé`)
 const COST = new RegExp(`geste (?:efface|perd) ${NUMBER}`)
-const LOSS_WITHOUT_NUMBER = /etcd a perdu|[=:] ?\S+ perdue/
+const LOSS_WITHOUT_NUMBER = /etcd a perdu(?: \d+ (?:h|min|s)\b)*|[=:] ?\S+ perdue/
 
 /** 0 if the text has no such number. */
 const numberIn = (text: string, pattern: RegExp) => Number(pattern.exec(text)?.[1].replaceAll(' ', '') ?? 0)
@@ -38,12 +38,38 @@ export async function falseClaims(
   return disagrees ? [`card-states-shown-loss: the picture counts ${shownCount}, under “${text}”`] : []
 }
 
+/**
+ * Whether the clients' counters, or else the drawn picture, show a loss that they did not show before the visitor's
+ * first action. The renderer's `lossOf` is not asked, since the card decides from it.
+ */
+export async function hasNewLoss(start: Start, run: Run, at: Micros): Promise<boolean> {
+  const story = forkRun(run, [])
+  const brokenAt = run.log[0].at
+  const [before, now] = [textOf(await pictureAt(start, story, brokenAt)), textOf(await pictureAt(start, run, at))]
+  if (serviceAt(run, at).lostCount > serviceAt(story, brokenAt).lostCount) return true
+  // A write that was never confirmed, and the time that a restored etcd has lost, are in no counter.
+  const uncounted = LOSS_WITHOUT_NUMBER.exec(now)?.[0]
+  return uncounted !== undefined && !before.includes(uncounted)
+}
+
 interface Tap {
   readonly run: Run
   readonly at: Micros
   /** The card, as it is read before the tap. */
   readonly text: string
   readonly actions: readonly Action[]
+}
+
+/**
+ * Whether the card announces what its tap erases in the end. A former primary may wait for minutes before it rejoins,
+ * so the world gets twice its time to settle, however far the card looks ahead.
+ */
+export function untoldErasures(start: Start, { run, at, text, actions }: Tap): string[] {
+  const erasedAfter = (applied: readonly Action[]) =>
+    serviceAt(run, at, { actions: applied, wait: 2 * settleTimeOf(start) }).erasedCount
+  const erasedByTap = erasedAfter(actions)
+  const cost = erasedByTap === 0 ? 0 : erasedByTap - erasedAfter([])
+  return numberIn(text, COST) < cost ? [`card-is-current: the tap erases ${cost} writes, under “${text}”`] : []
 }
 
 /** What is wrong with the cost that a card announces, and with the cards that follow its tap. */
@@ -53,6 +79,7 @@ export async function falseClaimsOfTap(start: Start, tap: Tap, readCards: CardRe
   const cardAt = readCards(start, tapped)
   const first = cardAt(at + MS)
   const problems = await falseClaims(start, tapped, settledAt, cardAt)
+  if (serviceAt(tapped, settledAt).lostCount > 0) problems.push(...untoldErasures(start, tap))
   const cost = await shownCostOf(start, tap, tapped)
   const stated = numberIn(text, COST)
   if (stated < cost.min || stated > cost.max)

@@ -1,11 +1,11 @@
 /**
  * After each site or link failure that the menus offer, does what the card says. The cluster must end up serving, and
- * the card must never leave green by itself. `service.ts` is the judge, not the search that gives the advice.
+ * a green card must stay green until the visitor acts. `service.ts` is the judge, not the search that gives the advice.
  */
 import type { Micros } from '../../../sim/kernel/time.ts'
 import { cueInstant, openRun, type Run } from '../../../sim/run/run.ts'
 import { brokenRules } from './advice-rules.ts'
-import { falseClaims, falseClaimsOfTap } from './card-claims.ts'
+import { falseClaims, falseClaimsOfTap, untoldErasures } from './card-claims.ts'
 import { addFinding } from './report.ts'
 import type { Service } from './service.ts'
 import type { Report, Start } from './types.ts'
@@ -22,6 +22,11 @@ import {
 
 /** How often the card is read until the world has settled. A prime, so as to miss the forecast's samples. */
 const READINGS = 149
+/** When a visitor who hesitates reads the advice again, as shares of the time that the world takes to settle. */
+const LATER_READINGS = [0.25, 0.5, 0.75, 1.25]
+/** How many times a button that has just replaced « trop tôt » is read again. */
+const BUTTON_READINGS = 15
+const TOO_EARLY = /trop tôt/
 
 export async function exploreAdvice(start: Start, report: Report, readCards: CardReader): Promise<void> {
   const { world, scenario, cue } = start
@@ -52,6 +57,27 @@ export async function exploreAdvice(start: Start, report: Report, readCards: Car
     return calledAt
   }
 
+  /** While a disk holds writes that are lost, the card must go on announcing what its button erases. */
+  function hesitate(run: Run, cardAt: (at: Micros) => SeenCard): void {
+    for (const share of LATER_READINGS) {
+      const at = cueAt + share * settleTime
+      const { lostCount, erasedCount } = serviceAt(run, at)
+      if (lostCount <= erasedCount || !cardAt(at).callsForAction) continue
+      const advice = cardAt(at).advice()
+      if (advice.actions.length === 0) continue
+      for (const problem of untoldErasures(start, { run, at, ...advice })) addViolation(run, at, problem)
+    }
+  }
+
+  /** A button that the visitor was told to wait for must not go away again. */
+  function checkButtonStays(run: Run, cardAt: (at: Micros) => SeenCard, from: Micros): void {
+    if (cardAt(from).advice().actions.length === 0) return
+    for (let at = from + step; at <= from + BUTTON_READINGS * step; at += step) {
+      const { text } = cardAt(at).advice()
+      if (TOO_EARLY.test(text)) return addViolation(run, at, `advice-stays: the button gives way to “${text}”`)
+    }
+  }
+
   /** Taps a moment after reading the advice, and again each time that the card has another. */
   async function follow(run: Run, cardAt: (at: Micros) => SeenCard, readAt: Micros, tapCount = 0): Promise<void> {
     const { text, actions } = cardAt(readAt).advice()
@@ -59,7 +85,10 @@ export async function exploreAdvice(start: Start, report: Report, readCards: Car
     for (const problem of brokenRules({ run, at: readAt, text, actions, settleTime }))
       addViolation(run, readAt, problem)
     addFinding(report.sentences, { text, scenario: scenario.id, cue, log: run.log, at: readAt, count: 1 })
-    if (/trop tôt/.test(text) && tapAt < run.log.at(-1)!.at + settleTime) return follow(run, cardAt, tapAt, tapCount)
+    if (TOO_EARLY.test(text) && tapAt < run.log.at(-1)!.at + settleTime) {
+      checkButtonStays(run, readCards(start, run), tapAt)
+      return follow(run, cardAt, tapAt, tapCount)
+    }
     if (actions.length === 0) return checkGivingUp(run, tapAt, text)
     if (tapCount === MAX_TAPS) return addViolation(run, readAt, `advice-works: the card still says “${text}”`)
     for (const problem of await falseClaimsOfTap(start, { run, at: readAt, text, actions }, readCards))
@@ -115,6 +144,7 @@ export async function exploreAdvice(start: Start, report: Report, readCards: Car
         addViolation(run, settledAt, `advice-works: ${problemOf(service)} under “${cardAt(settledAt).text}”`)
       continue
     }
+    hesitate(run, cardAt)
     // One visitor lets the outage settle first, and another taps at once.
     if (cardAt(settledAt).callsForAction) await follow(run, cardAt, settledAt)
     await follow(run, cardAt, calledAt)

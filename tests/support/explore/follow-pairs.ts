@@ -1,8 +1,8 @@
 /** Causes two site or link failures, in both orders, then taps the card's advice until it has no more. */
 import { SECOND, type Micros } from '../../../sim/kernel/time.ts'
-import { cueInstant, frameAt, openRun, type Run } from '../../../sim/run/run.ts'
+import { cueInstant, openRun, type Run } from '../../../sim/run/run.ts'
 import { brokenRules } from './advice-rules.ts'
-import { falseClaims, falseClaimsOfTap } from './card-claims.ts'
+import { falseClaims, falseClaimsOfTap, hasNewLoss } from './card-claims.ts'
 import { addFinding } from './report.ts'
 import type { Report, Start } from './types.ts'
 import { failuresAt, MAX_TAPS, serviceAt, settleTimeOf, withActions, type CardReader } from './visitor.ts'
@@ -24,8 +24,6 @@ export async function explorePairs(start: Start, report: Report, readCards: Card
   const addViolation = (run: Run, at: Micros, text: string) =>
     addFinding(report.violations, findingOf(run, at, `${scenario.world}, ${text}`))
 
-  const lossAt = (run: Run, at: Micros) => start.renderer.lossOf(frameAt(run, at).view).text
-
   async function follow(run: Run, at: Micros, tapCount: number): Promise<void> {
     const cardAt = readCards(start, run)
     const card = cardAt(at)
@@ -42,7 +40,7 @@ export async function explorePairs(start: Start, report: Report, readCards: Card
   }
 
   /** The card has nothing more to advise. */
-  function checkEnd(
+  async function checkEnd(
     run: Run,
     at: Micros,
     card: { isGreen: boolean; isRed: boolean; isRepaired: boolean; text: string },
@@ -50,14 +48,13 @@ export async function explorePairs(start: Start, report: Report, readCards: Card
     const { isServed, writerCount } = serviceAt(run, at)
     if (card.isGreen && (!isServed || writerCount > 1))
       addViolation(run, at, `card-is-current: the cluster does not serve, under “${card.text}”`)
-    if (card.isRed && card.isRepaired && isServed && ['', lossOfStory].includes(lossAt(run, at)))
+    if (card.isRed && card.isRepaired && isServed && !(await hasNewLoss(start, run, at)))
       addViolation(run, at, `card-is-current: the repair has worked, under “${card.text}”`)
   }
 
   const story = openRun(world, scenario)
   const firstAt = cueInstant(story, cue)
   const secondAt = firstAt + TIME_BETWEEN_FAILURES
-  const lossOfStory = lossAt(story, firstAt)
   for (const first of failuresAt(start, story, firstAt)) {
     const broken = withActions(story, firstAt, [first])
     for (const second of failuresAt(start, broken, secondAt)) {

@@ -56,6 +56,6 @@ const inEitherDirection = (link: string) => link.split('–').sort().join('–')
 
 /** The number just before `words` in a text, or null. */
 export function numberBefore(words: string, text: string): number | null {
-  const digits = new RegExp(`(\\d+)\\s${words}`).exec(text)?.[1]
-  return digits === undefined ? null : Number(digits)
+  const digits = new RegExp(`(\\d+(?:\\s\\d{3})*)\\s${words}`).exec(text)?.[1]
+  return digits === undefined ? null : Number(digits.replaceAll(/\s/g, ''))
 }

@@ -16,6 +16,8 @@ export interface Service {
   readonly isServed: boolean
   readonly writerCount: number
   readonly lostCount: number
+  /** The lost writes that no disk holds any more. */
+  readonly erasedCount: number
 }
 
 /** Longer than any client's pause between two requests. */
@@ -39,10 +41,12 @@ function etcd(engine: Engine): Service {
       .map(({ name }) => ({ type: 'write', client: name })),
   )
   const requests = clients.flatMap(client => client.requests)
+  const erasedCount = requests.filter(({ lost, outcome }) => lost && outcome === 'ok').length
   return {
     isServed: served.can && requests.every(request => request.sentAt < sentAt || request.outcome === 'ok'),
     writerCount: members.filter(({ status, role }) => status === 'up' && role === 'leader').length,
-    lostCount: missingWrites + requests.filter(({ lost, outcome }) => lost && outcome === 'ok').length,
+    lostCount: missingWrites + erasedCount,
+    erasedCount,
   }
 }
 
@@ -57,7 +61,7 @@ function elasticsearch(engine: Engine): Service {
   )
   const probes = clients.flatMap(client => client.requests).filter(request => request.sentAt === sentAt)
   const isServed = masters.length > 0 && probes.every(({ outcome }) => outcome === 'ok')
-  return { isServed, writerCount: masters.length, lostCount: 0 }
+  return { isServed, writerCount: masters.length, lostCount: 0, erasedCount: 0 }
 }
 
 function kafka(engine: Engine): Service {
@@ -67,13 +71,14 @@ function kafka(engine: Engine): Service {
     isServed: confirmedIn(after) > confirmedIn(before),
     writerCount: after.brokers.filter(b => b.status === 'up' && b.replicas[0]?.role === 'leader' && !b.fenced).length,
     lostCount: after.clients.reduce((sum, { counts }) => sum + counts.lost, 0),
+    erasedCount: after.partitions.reduce((sum, { erased }) => sum + erased, 0),
   }
 }
 
 function fleet(engine: Engine): Service {
   const [, { users, data }] = viewAfter<FleetView>(engine)
   const isServed = users.every(({ downSince }) => downSince < 0)
-  return { isServed, writerCount: data.primaries.length, lostCount: data.lostWrites }
+  return { isServed, writerCount: data.primaries.length, lostCount: data.lostWrites, erasedCount: data.erasedWrites }
 }
 
 function platform(engine: Engine): Service {
@@ -84,6 +89,7 @@ function platform(engine: Engine): Service {
     isServed: areUsersServed && (controlPlane.answers || !hasKubernetes) && workloads.every(w => w.alive > 0),
     writerCount: store?.isSplit ? 2 : (managedDatabase?.primaries.length ?? 1),
     lostCount: (service?.lost ?? 0) + (store?.lostWrites ?? 0),
+    erasedCount: managedDatabase?.erased ?? 0,
   }
 }
 
