@@ -3,6 +3,7 @@ import { createHash } from 'node:crypto'
 import { readFileSync } from 'node:fs'
 import { parse } from 'yaml'
 import { patchesOf } from './existing.ts'
+import type { Site } from './layout.ts'
 import { printedCheckOf } from './printed-check.ts'
 
 /**
@@ -73,6 +74,9 @@ function replace(text: string, pattern: RegExp, replacement = ''): string {
   if (text.search(pattern) < 0) throw new Error(`No file of public/reglages matches ${pattern} any more.`)
   return text.replace(pattern, replacement)
 }
+
+/** haproxy.cfg as its reader edits it for the load balancer of `site`. */
+export const withSite = (haproxy: string, site: Site) => replace(haproxy, /(?<=^ +setenv SITE ).*/m, site)
 
 export function settingsOf(variant: Variant): Settings {
   const files = {

@@ -4,6 +4,7 @@ import { join } from 'node:path'
 import process from 'node:process'
 import { parseArgs } from 'node:util'
 import { checkCutLink } from '../cut-link/check.ts'
+import { checkHaproxy } from '../cut-link/haproxy.ts'
 import { measureLostZone } from '../kubeadm/lost-zone.ts'
 import { checkSummary, checkSummaryByHand } from '../summary/check.ts'
 import { parseJobs, parseSeeds, playWithRetries, requireCase, runCheck, runQueue, userPath } from '../command.ts'
@@ -31,7 +32,10 @@ const USAGE = `usage: npm run check:kubernetes -- [SCENARIO…] [options]
   times the loss of one kubeadm control plane out of three, as root
 
        npm run check:kubernetes -- --cut-link [CASE…] [--record | --recorded]
-  cuts links between two or three sites, with and without the files of public/reglages, as root`
+  cuts links between two or three sites, with and without the files of public/reglages, as root
+
+       npm run check:kubernetes -- --haproxy [--record]
+  starts haproxy.cfg for each site, and with a missing or wrong site, as root`
 
 const OPTIONS = {
   'random': { type: 'string' },
@@ -45,6 +49,7 @@ const OPTIONS = {
   'prepare': { type: 'string' },
   'lost-zone': { type: 'boolean' },
   'cut-link': { type: 'boolean' },
+  'haproxy': { type: 'boolean' },
   'help': { type: 'boolean', short: 'h' },
 } as const
 
@@ -58,6 +63,7 @@ async function main(): Promise<void> {
   if (values.summary) return checkSummary(positionals, values)
   if (values['lost-zone']) return measureLostZone(values)
   if (values['cut-link']) return checkCutLink(positionals, values)
+  if (values.haproxy) return checkHaproxy(values)
   const jobs = parseJobs(values.jobs, MAX_JOBS)
   if (values.recorded && (values.record || values.dump))
     throw new Error('--record and --dump need a real run: remove --recorded.')

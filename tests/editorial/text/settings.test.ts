@@ -8,6 +8,7 @@ import { readDeck, ROOT } from '../../../scripts/deck/deck.ts'
 import { summarySource } from '../../../scripts/build/summary.ts'
 import { CASES } from '../../compare/cut-link/cases.ts'
 import { fieldGroupsOf } from '../../compare/cut-link/existing.ts'
+import { hashOfHaproxyFile, readHaproxyRecord } from '../../compare/cut-link/haproxy.ts'
 import { readRecording } from '../../compare/cut-link/outcome.ts'
 import { printedCheckOf } from '../../compare/cut-link/printed-check.ts'
 import { databaseSpecOf, hashOf, settingsOf } from '../../compare/cut-link/settings.ts'
@@ -24,6 +25,13 @@ it('offers the settings of the last real run', () => {
   failOnProblems(
     CASES.filter(plan => readRecording(plan.name).settingsHash !== hashOf(plan)).map(({ name }) => name),
     'public/reglages has changed since these cases ran. Run “npm run check:kubernetes -- --cut-link --record”.',
+  )
+})
+
+it('offers the haproxy.cfg that last started on each site', () => {
+  failOnProblems(
+    readHaproxyRecord().hash === hashOfHaproxyFile() ? [] : ['haproxy.cfg'],
+    'This file has changed since it ran. Run “npm run check:kubernetes -- --haproxy --record”.',
   )
 })
 
