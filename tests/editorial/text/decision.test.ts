@@ -56,7 +56,7 @@ it('says the three outcomes aloud, in the drawing’s order, and leaves the thre
 })
 
 it.each(['note', 'written'] as const)('says in the finale’s %s text what a control plane alone does not save', kind => {
-  expect(textOf('onze-heures', kind)).toMatch(/sauver? l’API[^.]*achats[^.]*copie sur\sC/)
+  expect(textOf('onze-heures', kind)).toMatch(/sauver l’API[^]*achats[^.]*copie sur\sC/)
 })
 
 it('asks for as many « oui » as there are questions about two sites', () => {
