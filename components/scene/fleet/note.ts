@@ -50,7 +50,7 @@ function failoverNote(view: FleetView, isLongWait: boolean): Note | undefined {
   if (data.failover !== 'person') return undefined
   const stopped = sites.find(({ name, holder }) => holder?.role === 'primary' && !runningOn(view, name).database)
   if (promoted) {
-    const outage = stopped && data.rto >= 0 ? `, après ${spanText(data.rto)} sans vendre` : ''
+    const outage = stopped && data.failoverRto >= 0 ? `, après ${spanText(data.failoverRto)} sans vendre` : ''
     return { cause: 'person', promoted, text: `Vous avez promu ${promoted}${outage}` }
   }
   const [replica] = runningReplicas(view)

@@ -184,7 +184,7 @@ function stopSite(state: FleetState, kernel: Kernel, index: number, isPowerLoss:
 function noteDatabaseLoss(state: FleetState, kernel: Kernel, site: number): void {
   const node = nodeAt(state, site)
   if (node?.role === 'primary' && node.epoch === state.epoch)
-    Object.assign(state.metrics, { primaryLostAt: kernel.now, rto: -1 })
+    Object.assign(state.metrics, { primaryLostAt: kernel.now, rto: -1, lostEpoch: state.epoch })
 }
 
 function restoreSite(state: FleetState, kernel: Kernel, index: number): Refusal | null {

@@ -67,6 +67,7 @@ export function promote(state: FleetState, kernel: Kernel, node: DatabaseNode, s
       ? 0
       : writeAckTimes[writeAckTimes.length - 1] - (retainedWrites > 0 ? writeAckTimes[retainedWrites - 1] : 0)
   metrics.lostWrites += lostWrites
+  metrics.failoverRto = -1
   state.epoch++
   state.epochOrigins.push({ parentEpoch: node.epoch, branchSeq: node.seq })
   writeAckTimes.length = retainedWrites

@@ -113,6 +113,7 @@ function endRequest(state: FleetState, kernel: Kernel, id: number, result: Reque
   // Both metrics are -1 until set: the primary was lost, and this is the first successful write sent since.
   if (metrics.primaryLostAt >= 0 && metrics.rto < 0 && request.sentAt > metrics.primaryLostAt) {
     metrics.rto = kernel.now - metrics.primaryLostAt
+    if (state.epoch > metrics.lostEpoch) metrics.failoverRto = metrics.rto
     recordEvent(kernel, Code.Recovered, metrics.rto)
   }
 }

@@ -160,6 +160,10 @@ interface RecoveryMetrics {
   primaryLostAt: Micros
   /** Time from `primaryLostAt` to the next successful write, or -1 until then. */
   rto: Micros
+  /** The epoch of the primary that was lost at `primaryLostAt`. */
+  lostEpoch: number
+  /** The `rto` of the outage that the last promotion ended, or -1 if it ended none. */
+  failoverRto: Micros
   /** Time span of the acknowledged writes lost by the last promotion, or -1 before any promotion. */
   rpo: Micros
   lostWrites: number

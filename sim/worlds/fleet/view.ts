@@ -129,6 +129,8 @@ export interface FleetView {
     readonly rpo: Micros
     readonly rto: Micros
     readonly lostAt: Micros
+    /** The RTO of the outage that the last promotion ended, or -1. Unlike `rto`, a later outage leaves it as it is. */
+    readonly failoverRto: Micros
   }
 }
 
@@ -206,6 +208,7 @@ export function view(state: FleetState, kernel: Kernel): FleetView {
       rpo: metrics.rpo,
       rto: metrics.rto,
       lostAt: metrics.primaryLostAt,
+      failoverRto: metrics.failoverRto,
     },
   }
 }

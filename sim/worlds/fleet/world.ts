@@ -153,7 +153,7 @@ function build(description: FleetDescription, kernel: Kernel): FleetState {
     messagesInFlight: [],
     lastRequestId: 0,
     lastMessageId: 0,
-    metrics: { primaryLostAt: -1, rto: -1, rpo: -1, lostWrites: 0, erasedWrites: 0 },
+    metrics: { primaryLostAt: -1, rto: -1, lostEpoch: 0, failoverRto: -1, rpo: -1, lostWrites: 0, erasedWrites: 0 },
   }
 }
 
