@@ -10,6 +10,7 @@ import { isMap } from '../map/layout.ts'
 import MapResult from '../map/MapResult.vue'
 import MapVerdict from '../map/MapVerdict.vue'
 import { stableComputed, stableItems } from '../stable.ts'
+import { useHasUserActed } from '../user-acted.ts'
 import { drawOf, drawsOfAttempt, SPLIT_VOTE_MS } from './draws.ts'
 import ElasticClient from './ElasticClient.vue'
 import ElasticDraw from './ElasticDraw.vue'
@@ -27,9 +28,12 @@ const { view, at, layout, isAboutCopies, detail } = defineProps<{
 }>()
 defineEmits<{ open: [target: Target, at: Point] }>()
 
+const hasUserActed = useHasUserActed()
 const settings = stableComputed(() => settingLines(view, detail))
 const status = stableComputed(() => statusLines(view, detail))
-const clients = stableItems(() => view.clients.map(client => clientStatusOf(view, client, detail)))
+const clients = stableItems(() =>
+  view.clients.map(client => clientStatusOf(view, client, detail, { hasUserActed: hasUserActed.value })),
+)
 const result = stableComputed(() => mapResultOf(view, detail, layout.hasClientRows ? undefined : clients.value[0]))
 const tally = computed(() => tallyOf(view))
 const isWide = computed(() => isMap(layout))

@@ -1,4 +1,4 @@
-/** What the picture and the banner say of a client whose last write was confirmed before a failure. */
+/** What the picture and the banner say of a client that has not written since a failure. */
 import { expect, it } from 'vitest'
 import { SECOND } from '../../../sim/kernel/time.ts'
 import { cueInstant, frameAt, openRun } from '../../../sim/run/run.ts'
@@ -30,6 +30,17 @@ it.each([
   expect(view.clients[0].requests).toMatchObject([{ outcome: 'ok' }])
   expect(clientStatusOf(view, view.clients[0], false).text).toBe(text)
   expect(viewAfter([WRITE, ...failures, WRITE], 1).clients[0].requests[1].outcome).toBe(outcome)
+})
+
+it.each([
+  [true, { type: 'cut', from: 'A', to: 'B' }],
+  [true, { type: 'lose-site', site: 'B' }],
+  [false, { type: 'lose-site', site: 'C' }],
+])('draws a client that has sent nothing as blocked (%s) when the banner says so: %j', (isBlocked, failure) => {
+  const view = viewAfter([failure], 1)
+  const { isIdle, face } = clientStatusOf(view, view.clients[0], false, { hasUserActed: true })
+  expect(verdictOf(view).headline.includes('ne peut pas écrire')).toBe(isBlocked)
+  expect([isIdle, face.tone]).toEqual(isBlocked ? [false, 'bad'] : [true, 'ink'])
 })
 
 it('says that writes wait while the primary cannot reach its replica', () => {

@@ -26,6 +26,8 @@ const FACES = {
   failed: { name: 'smiley-sad', tone: 'bad' },
 } as const
 
+const BLOCKED = { face: FACES.failed, text: 'écritures bloquées' } as const
+
 export type ClientStatus = ReturnType<typeof clientStatusOf>
 
 export const settingLines = (view: ElasticView, detail: boolean): TerminalLine[] =>
@@ -53,12 +55,17 @@ function settingsOf(view: ElasticView, detail: boolean): string[] {
 
 /**
  * The outcome of a client's latest request, or of the last three if `detail`. A failure of the cluster outdates a
- * success, and a recovery outdates a failed request.
+ * success, and a recovery outdates a failed request. A client that has sent nothing is idle, unless a user's failure keeps it
+ * from the master.
  */
-export function clientStatusOf(view: ElasticView, client: ClientView, detail: boolean) {
+export function clientStatusOf(view: ElasticView, client: ClientView, detail: boolean, { hasUserActed = false } = {}) {
   const { name, site, requests } = client
   const last = requests.at(-1)
   const isNamed = detail || view.clients.length > 1
+  const named = (text: string) => (isNamed ? `${name}\u00A0: ${text}` : text)
+  const isCutOff = view.masters.length > 0 && view.masters.every(({ master }) => obstacleOf(view, client, master))
+  if (!last && isCutOff && hasUserActed)
+    return { name, site, isIdle: false, face: BLOCKED.face, text: named(BLOCKED.text) }
   if (!last) return { name, site, isIdle: true, face: FACES.idle, text: isNamed ? name : 'client' }
   const isBlocked = last.kind === 'index' && view.masters.every(({ health }) => health === 'red')
   const isOutdated = last.outcome === 'ok' && (isBlocked || last.answeredAt <= view.lastFailureAt)
@@ -70,14 +77,14 @@ export function clientStatusOf(view: ElasticView, client: ClientView, detail: bo
     outlook?.text ?? `${last.kind === 'index' ? 'écriture' : 'lecture'} ${OUTCOME_LABELS[last.outcome].word}`
   const answer = detail ? requests.slice(-3).map(requestText).join(' ') : summary
   const face = outlook?.face ?? FACES[last.outcome]
-  return { name, site, isIdle: false, face, text: isNamed ? `${name}\u00A0: ${answer}` : answer }
+  return { name, site, isIdle: false, face, text: named(answer) }
 }
 
 /** What a write would do now. It waits for a replica that its primary cannot reach, until the master drops it. */
 function outlookOf(view: ElasticView, client: ClientView) {
   const state = view.masters.find(({ master, health }) => health !== 'red' && !obstacleOf(view, client, master))
   const missing = state ? unreachableCopiesOf(view, state) : []
-  if (!state || missing.some(({ prirep }) => prirep === 'p')) return { face: FACES.failed, text: 'écritures bloquées' }
+  if (!state || missing.some(({ prirep }) => prirep === 'p')) return BLOCKED
   if (missing.length > 0) return { face: FACES.waiting, text: 'écritures en attente' }
   // A master that has lost its majority lets writes through until it notices.
   const isDoomed = countReachableVoters(view, state.voters, state.master) < state.quorum
@@ -108,7 +115,7 @@ export function mapResultOf(view: ElasticView, detail: boolean, client?: ClientS
     shards.some(copy => copy.prirep === 'p' && isUnreachable(view, shards, copy)),
   )
   if (cluster?.shards.length && (nodes.every(({ mode }) => mode !== 'master') || isPrimaryLost))
-    return { headline: 'écritures bloquées', tone: 'bad' as const, ...below }
+    return { headline: BLOCKED.text, tone: 'bad' as const, ...below }
   return { ...below, headline: state, tone: health?.tone, detail: reason }
 }
 
