@@ -28,8 +28,10 @@ export function lossOf(view: KafkaView): Loss {
   return { count, erasedCount: sumBy(view.partitions, ({ erased }) => erased), text }
 }
 
-/** A dark site comes back whole, not machine by machine. */
 export function isRuledOut(view: KafkaView, action: KafkaAction): boolean {
+  // The controller is about to fence that broker, and refuses the election until it has registered again.
+  if (action.type === 'elect-unclean') return view.brokers.some(broker => broker.hasStaleRegistration)
+  // A dark site comes back whole, not machine by machine.
   const machines = machinesOf(view)
   return action.type === 'restart' && machines.some(m => m.name === action.machine && siteHeading(view, m.site).lost)
 }

@@ -74,6 +74,8 @@ export interface ReplicaView {
 export interface BrokerView extends MachineView {
   readonly rack: string
   readonly fenced: boolean
+  /** It has restarted, and the controller still takes its previous process for alive. */
+  readonly hasStaleRegistration: boolean
   /** When it last stopped, µs. */
   readonly stoppedAt: Micros
   readonly replicas: readonly ReplicaView[]
@@ -237,11 +239,15 @@ function quorumView(state: KafkaState, kernel: Kernel, cluster: number, name: st
 /** Uses the latest metadata rather than the broker's own copy, because the next election depends on it. */
 function brokerView(state: KafkaState, kernel: Kernel, broker: Broker): BrokerView {
   const image = newestImage(state, broker.cluster)
+  const machine = machineView(state, kernel, broker)
+  const fenced = !isUnfenced(image, broker.index)
+  const hasRestarted = image.brokers[broker.index]?.incarnation !== kernel.processes[broker.index].incarnation
   return {
-    ...machineView(state, kernel, broker),
+    ...machine,
     rack: broker.rack,
     stoppedAt: broker.stoppedAt,
-    fenced: !isUnfenced(image, broker.index),
+    fenced,
+    hasStaleRegistration: machine.status === 'up' && !fenced && hasRestarted,
     replicas: broker.replicas.map(r =>
       replicaView(state, kernel, broker, r, image.partitions[r.partition] as Partition),
     ),
