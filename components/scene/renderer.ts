@@ -112,6 +112,8 @@ export interface Loss {
   readonly count: number
   /** Those that no disk holds any more. A former primary keeps the others until it rejoins the new one. */
   readonly erasedCount: number
+  /** Grows with each loss that `count` leaves out, such as the time that etcd has lost. Its unit is the world's. */
+  readonly uncounted?: number
   /** « 3 achats perdus », or a loss that has no count: « etcd a perdu 4 min ». Empty if there is none. */
   readonly text: string
 }
@@ -160,8 +162,12 @@ export interface Renderer<V, T, A> {
   /** Returns the status displayed above the scene on pages. `at` is the view's time, µs. */
   readonly verdictOf: (view: V, at: number) => Verdict
   readonly lossOf: (view: V) => Loss
+  /** Whether a running primary holds the only copy of some writes, so that a repair may start to cost them. */
+  readonly hasUncopiedWrites?: (view: V) => boolean
   /** What the card calls confirmed writes, in the singular and the plural. By default, « écriture confirmée ». */
   readonly writeNoun?: readonly [string, string]
+  /** How the picture writes a number of writes, so that the card agrees: « 1 426 ». By default, without a space. */
+  readonly countText?: (count: number) => string
   /** Whether the card must not advise an action of the menus, because it would contradict the picture. */
   isRuledOut?(view: V, action: A): boolean
   readonly lastResortOf?: (view: V) => LastResort | undefined

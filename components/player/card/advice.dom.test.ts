@@ -1,8 +1,9 @@
 /** A sample of what `npm run explore -- --advice` plays on the real talk, and faults that it must report. */
 import { expect, it } from 'vitest'
+import { SECOND } from '../../../sim/kernel/time.ts'
 import { exploreAdvice } from '../../../tests/support/explore/follow-advice.ts'
 import { explorePairs } from '../../../tests/support/explore/follow-pairs.ts'
-import { frozenStart } from '../../../tests/support/explore/frozen.ts'
+import { frozenOutcome, frozenStart } from '../../../tests/support/explore/frozen.ts'
 import { readCards } from '../../../tests/support/explore/read-cards.ts'
 import { createReport, formatFinding } from '../../../tests/support/explore/report.ts'
 import type { Action } from '../../../tests/support/explore/types.ts'
@@ -74,6 +75,26 @@ it.each([
   ['card-says-service-returns', 'shop-one-vote', 0, rewording(/revient/, 'va être perturbé')],
 ])('reports %s on %s, from the picture', async (rule, id, cue, reader) => {
   expect(await violationsOf(id, cue, reader)).toContainEqual(expect.stringContaining(rule))
+})
+
+it('reports a warning that goes away while the button still erases', async () => {
+  const start = await frozenOutcome('room-chooses', 'isoler-a')
+  // Offers only the loss of B, as each failure takes seconds to follow.
+  const targetsOf = () => [{ kind: 'site', name: 'B' }]
+  const forgetful: CardReader = (_, run) =>
+    planting(({ advice }, at) => ({
+      advice: () => ({ ...advice(), text: at < run.log[0].at + 300 * SECOND ? advice().text : '' }),
+    }))(start, run)
+  const report = createReport()
+  await exploreAdvice({ ...start, renderer: { ...start.renderer, targetsOf } }, report, forgetful)
+  const violations = [...report.violations.values()].map(formatFinding)
+  expect(violations).toContainEqual(expect.stringContaining('card-is-current: the tap erases 525'))
+})
+
+it('reports a button that gives way to a wait', async () => {
+  const hasty: CardReader = (start, run) =>
+    readCards({ ...start, renderer: { ...start.renderer, isRuledOut: undefined } }, run)
+  expect(await violationsOf('kafka-two-two', 3, hasty)).toContainEqual(expect.stringContaining('advice-stays'))
 })
 
 const saying = (text: string) => planting(() => ({ advice: () => ({ text, actions: [] }) }))

@@ -1,6 +1,6 @@
 /** The card above a simulation: the world's verdict, with the colour and the advice that its forecast gives. */
 import { lowerFirst } from 'es-toolkit/string'
-import { plural, type Micros } from '../../../sim/ui/numbers.ts'
+import type { Micros } from '../../../sim/ui/numbers.ts'
 import type { Frame, Run } from '../../../sim/ui/run.ts'
 import type { AnyRenderer, LastResort, Verdict } from '../../scene/renderer.ts'
 import { listText } from '../../scene/topology/labels.ts'
@@ -28,6 +28,8 @@ export interface Findings {
 
 /** Characters that fit on two lines of the narrowest phone's button. */
 const MAX_BUTTON_LENGTH = 52
+/** What a repair loses may change with each write that is confirmed meanwhile. */
+export const COST_LIFETIME_MICROS = 200_000
 const WRITE_NOUN = ['écriture confirmée', 'écritures confirmées'] as const
 const WAIT = 'Attendez\u00A0: le système réagit tout seul.'
 
@@ -62,7 +64,7 @@ export function cardOf(
   if (recommendation === undefined) return { verdict: shown, next: '' }
   if (recommendation?.repair.length === 0)
     return { verdict: shown, next: 'Attendez\u00A0: il est trop tôt pour réparer.' }
-  if (recommendation) return withRepair(renderer, shown, recommendation)
+  if (recommendation) return withRepair(renderer, shown, recommendation, at)
   const { text, link } = renderer.lastResortOf?.(view) ?? { text: 'Aucun geste de cette simulation ne le répare.' }
   // The lab may already be playing that scenario.
   const isShown = run.log.length === 0 && run.scenario.id === link?.scenario
@@ -79,9 +81,10 @@ function troubleText({ outcome, level }: Forecast): string {
 
 /** Says what to know before the tap. */
 function withRepair(
-  { writeNoun = WRITE_NOUN }: AnyRenderer,
+  { writeNoun = WRITE_NOUN, countText = String }: AnyRenderer,
   verdict: Verdict,
-  { repair, lostCount, erasedCount, isEnough }: Recommendation,
+  { repair, lostCount, erasedCount, isEnough, peakAt = Infinity }: Recommendation,
+  at: Micros,
 ): Card {
   const count = Math.max(lostCount, erasedCount)
   // What is lost but not erased is on a disk that is out of reach.
@@ -90,9 +93,12 @@ function withRepair(
       ? `Ce geste efface ${writes}\u00A0: un opérateur en ferait d’abord une copie.`
       : `Ce geste perd ${writes}\u00A0: un opérateur chercherait d’abord une copie à jour.`
   const otherCaution = repair.find(step => step.risk)?.risk ?? (isEnough ? '' : 'Ce geste n’est qu’un premier pas.')
-  const next = count > 0 ? lossText(plural(count, ...writeNoun)) : otherCaution
   // Screen readers would otherwise repeat it at each change of the count.
-  const spokenNext = count > 0 ? lossText(`des ${writeNoun[1]}`) : next
+  const spokenNext = count > 0 ? lossText(`des ${writeNoun[1]}`) : otherCaution
+  // While the run plays, a peak is over before its number can be read.
+  const isCountCurrent = at < peakAt + COST_LIFETIME_MICROS
+  const noun = writeNoun[count > 1 ? 1 : 0]
+  const next = count > 0 && isCountCurrent ? lossText(`${countText(count)} ${noun}`) : spokenNext
   const spoken = `${verdict.spoken ?? verdictText(verdict)} ${spokenNext}`.trim()
   return { verdict: { ...verdict, spoken }, next, repair }
 }

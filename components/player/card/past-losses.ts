@@ -15,6 +15,8 @@ function lossBefore(renderer: AnyRenderer, run: Run, at: Micros): Loss {
   return byInstant.get(at)!
 }
 
+const hasGrown = (now: Loss, before: Loss) => now.count > before.count || (now.uncounted ?? 0) > (before.uncounted ?? 0)
+
 /** An outage can hide a loss, which its repair then shows again without being the cause. Counted only if asked. */
 export const earlierLossOf = (renderer: AnyRenderer, run: Run, at: Micros) =>
   once(() => {
@@ -36,9 +38,9 @@ export function withoutPastLosses(renderer: AnyRenderer, run: Run, at: Micros): 
     const verdict = renderer.verdictOf(view, now)
     const isPast = verdict.over === 'loss' || (verdict.over === 'request' && !hasJustAsked)
     if (!isPast) return verdict
-    const { text } = renderer.lossOf(view)
-    if (text !== lossBefore(renderer, run, firstFault!.at).text) return verdict
-    const detail = text ? `${text}, avant cette panne` : 'rien de confirmé n’a été perdu'
+    const loss = renderer.lossOf(view)
+    if (hasGrown(loss, lossBefore(renderer, run, firstFault!.at))) return verdict
+    const detail = loss.text ? `${loss.text}, avant cette panne` : 'rien de confirmé n’a été perdu'
     return { tone: 'good', headline: 'Le service fonctionne', detail }
   }
   return { ...renderer, verdictOf }

@@ -1,4 +1,5 @@
 /** Searches the scene's menus for a repair that restores the service and keeps it, by playing each on a copy. */
+import type { Micros } from '../../../sim/ui/numbers.ts'
 import { engineAfter, viewOf, type Engine } from '../../../sim/ui/run.ts'
 import type { AnyRenderer } from '../../scene/renderer.ts'
 import { candidatesOf, type Faults } from './candidates.ts'
@@ -7,8 +8,6 @@ import { actionsOf, has, stepsAfter, type Repair } from './steps.ts'
 
 /** Bounds one search in a large cluster. The likeliest candidates come first. */
 const MAX_TRIALS = 60
-/** A service that has been whole for this long after a repair has kept it. */
-const HOLD_MICROS = 120_000_000
 
 export interface Recommendation {
   /** Empty if a repair only becomes possible after waiting. */
@@ -18,6 +17,8 @@ export interface Recommendation {
   readonly erasedCount: number
   /** False for a first step, after which the card has something else to advise. */
   readonly isEnough: boolean
+  /** Set if the same repair loses less after waiting: the instant whose cost the counts give. */
+  readonly peakAt?: Micros
 }
 
 interface Trial extends Recommendation {
@@ -47,7 +48,7 @@ export function* findRepair(
   const alternatives = isUndoingHarmless ? [] : candidates.repairsAfter([])
   const completions = undoing.length > 0 ? [[undoing], ...candidates.repairsAfter(undoing)] : []
   const repaired = yield* bestOf([...completions, ...alternatives])
-  if (repaired) return repaired
+  if (repaired) return yield* withPeak(renderer, repaired, waiting)
   const { isSplit } = renderer.verdictOf(viewOf(origin), origin.kernel.now)
   const shutdown = isSplit ? yield* bestOf(candidates.shutdowns()) : null
   if (shutdown) return shutdown
@@ -78,7 +79,8 @@ function trialsFrom(renderer: AnyRenderer, origin: Engine, waiting: Forecast, ea
     const engine = engineAfter(origin, actionsOf(repair))
     yield
     if (!engine) return null
-    const forecast = yield* forecastOf(renderer, engine, HOLD_MICROS)
+    // It goes on after the service is back: a former primary may wait five minutes to restart, and only then erase.
+    const forecast = yield* forecastOf(renderer, engine)
     const { count, erasedCount } = forecast.loss
     const losesMore = count > Math.max(before.count, waiting.loss.count)
     const trial = {
@@ -108,6 +110,15 @@ function trialsFrom(renderer: AnyRenderer, origin: Engine, waiting: Forecast, ea
   }
 
   return { trialOf, bestOf }
+}
+
+/** A repair can cost more for a moment, as when it meets a primary that is shutting down. */
+function* withPeak(renderer: AnyRenderer, trial: Trial, waiting: Forecast): Generator<void, Recommendation> {
+  const later = trial.lostCount > 0 ? engineAfter(waiting.end, actionsOf(trial.repair)) : null
+  if (!later) return trial
+  const { loss, level } = yield* forecastOf(renderer, later)
+  const isCheaperLater = level >= trial.forecast.level && loss.count < trial.forecast.loss.count
+  return isCheaperLater ? { ...trial, peakAt: trial.forecast.from } : trial
 }
 
 /** A step that is offered again afterwards, such as starting a machine that stops at once, has put nothing back. */

@@ -52,6 +52,18 @@ it('withdraws its advice as soon as the user acts, and stays green when a client
   expect(text()).toContain('Attendez')
 })
 
+it('warns as soon as a repair starts to cost writes, before the picture counts any', async () => {
+  const { play, text } = await showCard('room-chooses')
+  await play(0, { type: 'lose-site', site: 'C' })
+  await play(0.001, { type: 'cut', from: 'A', to: 'B' })
+  await play(20)
+  vi.runAllTimers()
+  expect(text()).toMatch(/^(?!.*efface).*Rétablir/)
+  await play(15)
+  vi.runAllTimers()
+  expect(text()).toContain('efface')
+})
+
 it('stops searching once it is gone', async () => {
   const { play, scope } = await showCard('shop-two-one')
   await play(0, { type: 'lose-site', site: 'A' })

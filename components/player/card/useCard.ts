@@ -5,7 +5,7 @@ import type { Micros } from '../../../sim/ui/numbers.ts'
 import { engineAt, type Frame, type Run } from '../../../sim/ui/run.ts'
 import type { AnyRenderer } from '../../scene/renderer.ts'
 import { actionsUntil, faultsOf } from '../intervention.ts'
-import { cardOf, type Card, type Findings } from './card.ts'
+import { cardOf, COST_LIFETIME_MICROS, type Card, type Findings } from './card.ts'
 import { forecastOf, isFresh, needsRepair } from './forecast.ts'
 import { earlierLossOf, withoutPastLosses } from './past-losses.ts'
 import { findRepair, type Recommendation } from './repair.ts'
@@ -15,8 +15,6 @@ const MIN_SLICE_MS = 8
 const MAX_SLICE_MS = 25
 const HURRIED_HOLD_MICROS = 10_000_000
 const MIN_RETRY_MICROS = 2_000_000
-/** What a repair loses grows with each write that is confirmed meanwhile. */
-const LOSS_RETRY_MICROS = 200_000
 
 interface Shown {
   readonly renderer: AnyRenderer
@@ -55,7 +53,7 @@ export function useCard(shownOf: () => Shown | null): ComputedRef<Card | null> {
     const earlierLoss = earlierLossOf(renderer, run, frame.at)
     const recommendation = yield* findRepair(renderer, origin, findings.value.forecast!, faults, earlierLoss)
     findings.value = { ...findings.value, recommendation }
-    retryAt = frame.at + lifetimeOf(recommendation, frame.at - (appliedActionsOf(current).at(-1)?.at ?? 0))
+    retryAt = frame.at + lifetimeOf(recommendation, current)
   }
 
   function nextWork(): Generator<void, void> | null {
@@ -96,10 +94,12 @@ export function useCard(shownOf: () => Shown | null): ComputedRef<Card | null> {
 }
 
 /** A repair may stop working as the outage goes on, so it is tried again whenever the outage has doubled in age. */
-function lifetimeOf(recommendation: Recommendation | null, outageAge: Micros): Micros {
-  if (recommendation?.lostCount) return LOSS_RETRY_MICROS
+function lifetimeOf(recommendation: Recommendation | null, shown: Shown): Micros {
+  if (recommendation?.lostCount) return COST_LIFETIME_MICROS
   const isWait = recommendation?.repair.length === 0
-  return Math.max(MIN_RETRY_MICROS, isWait ? 0 : outageAge)
+  if (isWait || shown.renderer.hasUncopiedWrites?.(shown.frame.view)) return MIN_RETRY_MICROS
+  const outageAge = shown.frame.at - (appliedActionsOf(shown).at(-1)?.at ?? 0)
+  return Math.max(MIN_RETRY_MICROS, outageAge)
 }
 
 /** A failover that happens meanwhile changes what a repair costs. */

@@ -180,10 +180,13 @@ export function lossOf({ clients, missingWrites = 0 }: EtcdView): Loss {
   const lostRequests = clients.flatMap(client => client.requests).filter(request => request.lost)
   const erasedCount = lostRequests.filter(({ outcome }) => outcome === 'ok').length
   const count = Math.max(missingWrites, erasedCount)
-  if (count > 0) return { count, erasedCount, text: plural(count, 'écriture perdue', 'écritures perdues') }
   // The picture also reports a write that was lost before it could be confirmed.
-  const unconfirmed = lostRequests.at(-1)
-  return { count, erasedCount, text: unconfirmed ? `${formatKeyValue(unconfirmed.label)} perdue` : '' }
+  const unconfirmed = lostRequests.filter(({ outcome }) => outcome !== 'ok')
+  // A client's list keeps only its latest requests, so their number may stop growing, unlike their time.
+  const loss = { count, erasedCount, uncounted: Math.max(0, ...unconfirmed.map(({ sentAt }) => sentAt)) }
+  if (count > 0) return { ...loss, text: plural(count, 'écriture perdue', 'écritures perdues') }
+  const last = unconfirmed.at(-1)
+  return { ...loss, text: last ? `${formatKeyValue(last.label)} perdue` : '' }
 }
 
 /** Replaces « on peut écrire » if the cluster can commit, but not for every client. */

@@ -146,10 +146,10 @@ export function fractionText(share: number, noun: string): string {
   return `${numerator} ${noun}${numerator > 1 ? 's' : ''} sur ${denominator}`
 }
 
-/** How far back etcd has gone, µs. One restored member out of several loses nothing, unless a majority follows it. */
-function etcdRollbackOf({ recoveries, controlPlane, store }: PlatformView): number {
+/** How far back etcd has gone each time, µs. One restored member of several loses nothing, unless a majority follows. */
+export function etcdRollbacksOf({ recoveries, controlPlane, store }: PlatformView): number[] {
   const hasGoneBack = store === null ? controlPlane.members === 1 : store.lostWrites > 0
-  return hasGoneBack ? Math.max(0, ...recoveries.map(recovery => recovery.rpo)) : 0
+  return hasGoneBack ? recoveries.map(recovery => recovery.rpo) : []
 }
 
 /** A story that makes the database synchronous plays a failure again, so it starts a new count. */
@@ -164,7 +164,7 @@ export function lossText(view: PlatformView): string {
 }
 
 export function etcdLossText(view: PlatformView): string {
-  const rollback = etcdRollbackOf(view)
+  const rollback = Math.max(0, ...etcdRollbacksOf(view))
   if (rollback > 0) return `etcd a perdu ${elapsedText(rollback)}`
   return view.store?.lostWrites ? 'etcd a perdu des écritures' : ''
 }

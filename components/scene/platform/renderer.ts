@@ -3,11 +3,12 @@ import type { PlatformAction, PlatformView } from '../../../sim/ui/platform.ts'
 import { lazyPanel } from '../panels/lazy-panel.ts'
 import type { Renderer } from '../renderer.ts'
 import { titleOf } from '../topology/menu-items.ts'
+import { countText } from './labels.ts'
 import { menuItemsFor, targetsOf, type Target } from './menu-items.ts'
 import { describeScene } from './describe.ts'
 import PlatformScene from './PlatformScene.vue'
 import { variantsOf } from './comparison.ts'
-import { lastResortOf, lossOf, verdictOf } from './verdict.ts'
+import { hasUncopiedWrites, lastResortOf, lossOf, verdictOf } from './verdict.ts'
 
 export const renderer: Renderer<PlatformView, Target, PlatformAction> = {
   scene: PlatformScene,
@@ -32,5 +33,7 @@ export const renderer: Renderer<PlatformView, Target, PlatformAction> = {
   variantsOf,
   verdictOf,
   lossOf,
+  hasUncopiedWrites,
+  countText,
   lastResortOf,
 }

@@ -1,11 +1,12 @@
 /** Builds the verdict of the platform: whether users are served, the API is up and data was lost. */
+import { sum } from 'es-toolkit/math'
 import { upperFirst } from 'es-toolkit/string'
 import type { PlatformView } from '../../../sim/ui/platform.ts'
 import { FROM_SURVIVOR } from '../etcd/last-resorts.ts'
 import type { LastResort, Loss, Verdict } from '../renderer.ts'
 import { DESPITE_FAILURE, missingVotesText, servingVerdict } from '../serving-verdict.ts'
 import { listText } from '../topology/labels.ts'
-import { apiStatusOf, lossText, lostRequestsOf } from './labels.ts'
+import { apiStatusOf, etcdRollbacksOf, lossText, lostRequestsOf } from './labels.ts'
 
 export function verdictOf(view: PlatformView): Verdict {
   if (view.store?.isSplit)
@@ -24,8 +25,12 @@ export function verdictOf(view: PlatformView): Verdict {
 export const lossOf = (view: PlatformView): Loss => ({
   count: lostRequestsOf(view) || (view.store?.lostWrites ?? 0),
   erasedCount: view.managedDatabase?.erased ?? 0,
+  uncounted: sum(etcdRollbacksOf(view)) + (view.store?.lostWrites ?? 0),
   text: lossText(view),
 })
+
+export const hasUncopiedWrites = ({ managedDatabase }: PlatformView) =>
+  managedDatabase !== undefined && managedDatabase.uncopied > 0 && managedDatabase.primaries.length > 0
 
 export function lastResortOf({ store }: PlatformView): LastResort | undefined {
   if (store?.isSplit) return { text: 'Un opérateur éteindrait les anciens membres, puis effacerait leurs données.' }

@@ -1,0 +1,69 @@
+/** What the card says while an outage goes on, read again and again as a visitor would. */
+import { range } from 'es-toolkit/math'
+import { expect, it } from 'vitest'
+import { SECOND } from '../../../sim/kernel/time.ts'
+import { engineAt } from '../../../sim/run/forecast.ts'
+import { cueInstant, frameAt, openRun } from '../../../sim/run/run.ts'
+import { cardAt, cardText, resultOf } from '../../../tests/support/cards.ts'
+import { frozenOutcome, frozenStart } from '../../../tests/support/explore/frozen.ts'
+import { drawPicture } from '../../../tests/support/explore/picture.ts'
+import type { Action, Start } from '../../../tests/support/explore/types.ts'
+import { serviceAt, withActions } from '../../../tests/support/explore/visitor.ts'
+import { faultsOf } from '../intervention.ts'
+import { cardOf } from './card.ts'
+import { forecastOf } from './forecast.ts'
+import { findRepair } from './repair.ts'
+import { actionsOf } from './steps.ts'
+
+/** @param steps each action, with the seconds from the cue at which it is taken */
+function play({ world, scenario, cue, renderer }: Start, ...steps: (readonly [number, Action])[]) {
+  const story = openRun(world, scenario)
+  const instantOf = (seconds: number) => cueInstant(story, cue) + seconds * SECOND
+  const run = steps.reduce((before, [seconds, action]) => withActions(before, instantOf(seconds), [action]), story)
+  return { renderer, run, instantOf, cardAfter: (seconds: number) => cardAt(renderer, run, instantOf(seconds)) }
+}
+
+const lose = (site: string) => ({ type: 'lose-site', site })
+const cut = (from: string, to: string) => ({ type: 'cut', from, to })
+const isolatedA = await frozenOutcome('room-chooses', 'isoler-a')
+
+it.each([
+  ['B', 60],
+  ['B', 300],
+  ['B', 600],
+  ['C', 400],
+])('warns of what a former primary erases once it restarts: %s lost for %i s', (site, seconds) => {
+  const { run, instantOf, cardAfter } = play(isolatedA, [0, lose(site)])
+  const card = cardAfter(seconds)
+  const { erasedCount } = serviceAt(run, instantOf(seconds), { actions: actionsOf(card.repair!), wait: 1200 * SECOND })
+  expect(erasedCount).toBeGreaterThan(0)
+  expect(cardText(card)).toContain(`efface ${erasedCount} `)
+})
+
+it('gives the number of a cost that is about to fall only at the instant that it holds for', () => {
+  const { renderer, run, instantOf } = play(isolatedA, [0, lose('C')])
+  const at = instantOf(30)
+  const forecast = resultOf(forecastOf(renderer, engineAt(run, at)))
+  const recommendation = resultOf(findRepair(renderer, engineAt(run, at), forecast, faultsOf(run, at)))
+  const textAt = (instant: number) => cardOf(renderer, run, frameAt(run, instant), { forecast, recommendation }).next
+  expect(textAt(at)).toMatch(/efface \d/)
+  expect(textAt(at + SECOND)).toMatch(/efface des/)
+})
+
+it.each([
+  ['isolated-site', 0, [cut('A', 'B'), cut('A', 'C')]],
+  ['two-clusters-probe', 2, [lose('A')]],
+])('%s: writes a large loss as the picture does', async (id, cue, failures) => {
+  const steps = failures.map(action => [0, action] as const)
+  const { renderer, run, instantOf, cardAfter } = play(await frozenStart(id, cue), ...steps)
+  const stated = /efface (\d\s?\d{3})\s/.exec(cardAfter(300).next)![1]
+  const { scene } = await drawPicture(renderer, frameAt(run, instantOf(300)).view, instantOf(300))
+  expect(scene.textContent).toContain(stated)
+})
+
+it('keeps the button of an unclean election once it has shown it', async () => {
+  const restoreB = { type: 'restore-site', site: 'B' }
+  const { cardAfter } = play(await frozenStart('kafka-two-two', 3), [0, lose('B')], [40, restoreB])
+  const hasButton = range(40, 61, 4).map(seconds => cardAfter(seconds).repair !== undefined)
+  expect(hasButton).toEqual([false, false, false, false, true, true])
+})
