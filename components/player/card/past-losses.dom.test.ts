@@ -14,6 +14,7 @@ it.each([
   ['good', 'the same loss', {}],
   ['good', 'the same loss in other words', { text: '3 achats effacés', erasedCount: 3 }],
   ['bad', 'one more write, in the same words', { count: 4 }],
+  ['bad', 'a smaller loss of another kind', { count: 2 }],
   ['bad', 'another loss that the words leave out', { uncounted: 11 }],
 ])('is %s after a failure that ends with %s', (tone, _, change) => {
   const run = withActions(story, at, [{ type: 'lose-site', site: 'B' }])

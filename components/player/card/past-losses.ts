@@ -15,7 +15,9 @@ function lossBefore(renderer: AnyRenderer, run: Run, at: Micros): Loss {
   return byInstant.get(at)!
 }
 
-const hasGrown = (now: Loss, before: Loss) => now.count > before.count || (now.uncounted ?? 0) > (before.uncounted ?? 0)
+/** A count that has fallen is another loss too: Kubernetes counts etcd's writes only until the customers lose some. */
+const isNewLoss = (now: Loss, before: Loss) =>
+  now.count !== before.count || (now.uncounted ?? 0) > (before.uncounted ?? 0)
 
 /** An outage can hide a loss, which its repair then shows again without being the cause. Counted only if asked. */
 export const earlierLossOf = (renderer: AnyRenderer, run: Run, at: Micros) =>
@@ -39,7 +41,7 @@ export function withoutPastLosses(renderer: AnyRenderer, run: Run, at: Micros): 
     const isPast = verdict.over === 'loss' || (verdict.over === 'request' && !hasJustAsked)
     if (!isPast) return verdict
     const loss = renderer.lossOf(view)
-    if (hasGrown(loss, lossBefore(renderer, run, firstFault!.at))) return verdict
+    if (isNewLoss(loss, lossBefore(renderer, run, firstFault!.at))) return verdict
     const detail = loss.text ? `${loss.text}, avant cette panne` : 'rien de confirmé n’a été perdu'
     return { tone: 'good', headline: 'Le service fonctionne', detail }
   }
