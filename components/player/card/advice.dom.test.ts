@@ -106,6 +106,7 @@ it.each([
   ['last-resort-is-last', 'shop-backup', 0, saying('Un opérateur restaurerait la sauvegarde.')],
   ['last-resort-is-possible', 'shop-two-one', 0, saying('Un opérateur copierait un survivant.')],
   ['card-is-current', 'shop-two-one', 0, planting(() => ({ isRed: true }))],
+  ['card-is-current', 'two-clusters-failover', 3, planting(({ text }) => ({ isRed: /avant cette panne/.test(text) }))],
 ])('reports %s on %s, after two failures', async (rule, id, cue, reader) => {
   expect(await violationsOf(id, cue, reader, explorePairs)).toContainEqual(expect.stringContaining(rule))
 })

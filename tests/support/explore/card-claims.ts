@@ -39,13 +39,15 @@ export async function falseClaims(
 }
 
 /**
- * Whether the clients' counters, or else the drawn picture, show a loss that they did not show before the visitor's
+ * Whether the drawn picture or the clients' counters show a loss that they did not show before the visitor's
  * first action. The renderer's `lossOf` is not asked, since the card decides from it.
  */
 export async function hasNewLoss(start: Start, run: Run, at: Micros): Promise<boolean> {
   const story = forkRun(run, [])
   const brokenAt = run.log[0].at
   const [before, now] = [textOf(await pictureAt(start, story, brokenAt)), textOf(await pictureAt(start, run, at))]
+  if (numberIn(now, LOST) > numberIn(before, LOST)) return true
+  // Not every picture gives the count.
   if (serviceAt(run, at).lostCount > serviceAt(story, brokenAt).lostCount) return true
   // A write that was never confirmed, and the time that a restored etcd has lost, are in no counter.
   const uncounted = LOSS_WITHOUT_NUMBER.exec(now)?.[0]
