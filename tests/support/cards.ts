@@ -42,7 +42,7 @@ export function repairOf(renderer: AnyRenderer, engine: Engine): Repair | null {
 export const cardText = ({ verdict, next, repair = [] }: Card) =>
   [verdictText(verdict), next, repairText(repair)].filter(Boolean).join(' ').replace(/\s/g, ' ')
 
-export function resultOf<T>(work: Generator<void, T>): T {
+function resultOf<T>(work: Generator<void, T>): T {
   for (;;) {
     const step = work.next()
     if (step.done) return step.value

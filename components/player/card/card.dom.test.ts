@@ -2,17 +2,12 @@
 import { range } from 'es-toolkit/math'
 import { expect, it } from 'vitest'
 import { SECOND } from '../../../sim/kernel/time.ts'
-import { engineAt } from '../../../sim/run/forecast.ts'
 import { cueInstant, frameAt, openRun } from '../../../sim/run/run.ts'
-import { cardAt, cardText, resultOf } from '../../../tests/support/cards.ts'
+import { cardAt, cardText } from '../../../tests/support/cards.ts'
 import { frozenOutcome, frozenStart } from '../../../tests/support/explore/frozen.ts'
 import { drawPicture } from '../../../tests/support/explore/picture.ts'
 import type { Action, Start } from '../../../tests/support/explore/types.ts'
 import { serviceAt, withActions } from '../../../tests/support/explore/visitor.ts'
-import { faultsOf } from '../intervention.ts'
-import { cardOf } from './card.ts'
-import { forecastOf } from './forecast.ts'
-import { findRepair } from './repair.ts'
 import { actionsOf } from './steps.ts'
 
 /** @param steps each action, with the seconds from the cue at which it is taken */
@@ -38,16 +33,6 @@ it.each([
   const { erasedCount } = serviceAt(run, instantOf(seconds), { actions: actionsOf(card.repair!), wait: 1200 * SECOND })
   expect(erasedCount).toBeGreaterThan(0)
   expect(cardText(card)).toContain(`efface ${erasedCount} `)
-})
-
-it('gives the number of a cost that is about to fall only at the instant that it holds for', () => {
-  const { renderer, run, instantOf } = play(isolatedA, [0, lose('C')])
-  const at = instantOf(30)
-  const forecast = resultOf(forecastOf(renderer, engineAt(run, at)))
-  const recommendation = resultOf(findRepair(renderer, engineAt(run, at), forecast, faultsOf(run, at)))
-  const textAt = (instant: number) => cardOf(renderer, run, frameAt(run, instant), { forecast, recommendation }).next
-  expect(textAt(at)).toMatch(/efface \d/)
-  expect(textAt(at + SECOND)).toMatch(/efface des/)
 })
 
 it.each([

@@ -24,21 +24,23 @@ export interface Findings {
   readonly forecast?: Forecast
   /** See `findRepair`. */
   readonly recommendation?: Recommendation | null
+  /** The instant that the recommendation was computed for. */
+  readonly searchedAt?: Micros
+  /** The latest such instant at which its cost was at a peak. */
+  readonly peakAt?: Micros
 }
 
 /** Characters that fit on two lines of the narrowest phone's button. */
 const MAX_BUTTON_LENGTH = 52
 /** What a repair loses may change with each write that is confirmed meanwhile. */
 export const COST_LIFETIME_MICROS = 200_000
+/** A peak of that cost may come back while the machines are still stopping and restarting. */
+const UNSTEADY_MICROS = 120_000_000
 const WRITE_NOUN = ['écriture confirmée', 'écritures confirmées'] as const
 const WAIT = 'Attendez\u00A0: le système réagit tout seul.'
 
-export function cardOf(
-  renderer: AnyRenderer,
-  run: Run,
-  { view, at }: Frame,
-  { forecast, recommendation }: Findings,
-): Card {
+export function cardOf(renderer: AnyRenderer, run: Run, { view, at }: Frame, findings: Findings): Card {
+  const { forecast, recommendation } = findings
   const verdict = renderer.verdictOf(view, at)
   const isGood = verdict.tone === 'good'
   // What a user's failure leads to is not known yet, so the card cannot be green.
@@ -64,11 +66,19 @@ export function cardOf(
   if (recommendation === undefined) return { verdict: shown, next: '' }
   if (recommendation?.repair.length === 0)
     return { verdict: shown, next: 'Attendez\u00A0: il est trop tôt pour réparer.' }
-  if (recommendation) return withRepair(renderer, shown, recommendation, at)
+  if (recommendation) return withRepair(renderer, shown, recommendation, isCountCurrent(findings, at))
   const { text, link } = renderer.lastResortOf?.(view) ?? { text: 'Aucun geste de cette simulation ne le répare.' }
   // The lab may already be playing that scenario.
   const isShown = run.log.length === 0 && run.scenario.id === link?.scenario
   return { verdict: shown, next: text, link: isShown ? undefined : link }
+}
+
+export const isCostUnsteady = ({ peakAt = -Infinity }: Findings, at: Micros) => at < peakAt + UNSTEADY_MICROS
+
+/** While the run plays, an unsteady cost has changed before its number can be read. */
+function isCountCurrent(findings: Findings, at: Micros): boolean {
+  const { searchedAt = at } = findings
+  return !isCostUnsteady(findings, at) || at < searchedAt + COST_LIFETIME_MICROS
 }
 
 /** What is going to go wrong, while all still looks well. */
@@ -83,8 +93,8 @@ function troubleText({ outcome, level }: Forecast): string {
 function withRepair(
   { writeNoun = WRITE_NOUN, countText = String }: AnyRenderer,
   verdict: Verdict,
-  { repair, lostCount, erasedCount, isEnough, peakAt = Infinity }: Recommendation,
-  at: Micros,
+  { repair, lostCount, erasedCount, isEnough }: Recommendation,
+  showsCount: boolean,
 ): Card {
   const count = Math.max(lostCount, erasedCount)
   // What is lost but not erased is on a disk that is out of reach.
@@ -95,10 +105,8 @@ function withRepair(
   const otherCaution = repair.find(step => step.risk)?.risk ?? (isEnough ? '' : 'Ce geste n’est qu’un premier pas.')
   // Screen readers would otherwise repeat it at each change of the count.
   const spokenNext = count > 0 ? lossText(`des ${writeNoun[1]}`) : otherCaution
-  // While the run plays, a peak is over before its number can be read.
-  const isCountCurrent = at < peakAt + COST_LIFETIME_MICROS
   const noun = writeNoun[count > 1 ? 1 : 0]
-  const next = count > 0 && isCountCurrent ? lossText(`${countText(count)} ${noun}`) : spokenNext
+  const next = count > 0 && showsCount ? lossText(`${countText(count)} ${noun}`) : spokenNext
   const spoken = `${verdict.spoken ?? verdictText(verdict)} ${spokenNext}`.trim()
   return { verdict: { ...verdict, spoken }, next, repair }
 }

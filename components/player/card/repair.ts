@@ -1,5 +1,4 @@
 /** Searches the scene's menus for a repair that restores the service and keeps it, by playing each on a copy. */
-import type { Micros } from '../../../sim/ui/numbers.ts'
 import { engineAfter, viewOf, type Engine } from '../../../sim/ui/run.ts'
 import type { AnyRenderer } from '../../scene/renderer.ts'
 import { candidatesOf, type Faults } from './candidates.ts'
@@ -17,8 +16,8 @@ export interface Recommendation {
   readonly erasedCount: number
   /** False for a first step, after which the card has something else to advise. */
   readonly isEnough: boolean
-  /** Set if the same repair loses less after waiting: the instant whose cost the counts give. */
-  readonly peakAt?: Micros
+  /** The same repair loses less after waiting. */
+  readonly isPeak?: true
 }
 
 interface Trial extends Recommendation {
@@ -118,7 +117,7 @@ function* withPeak(renderer: AnyRenderer, trial: Trial, waiting: Forecast): Gene
   if (!later) return trial
   const { loss, level } = yield* forecastOf(renderer, later)
   const isCheaperLater = level >= trial.forecast.level && loss.count < trial.forecast.loss.count
-  return isCheaperLater ? { ...trial, peakAt: trial.forecast.from } : trial
+  return isCheaperLater ? { ...trial, isPeak: true } : trial
 }
 
 /** A step that is offered again afterwards, such as starting a machine that stops at once, has put nothing back. */

@@ -3,17 +3,17 @@ import { effectScope, nextTick, shallowRef } from 'vue'
 import { SECOND } from '../../../sim/kernel/time.ts'
 import { cueInstant, forkRun, frameAt, openRun } from '../../../sim/run/run.ts'
 import { cardText } from '../../../tests/support/cards.ts'
-import { frozenStart } from '../../../tests/support/explore/frozen.ts'
+import { frozenOutcome, frozenStart } from '../../../tests/support/explore/frozen.ts'
 import type { Action } from '../../scene/renderer.ts'
 import { useCard } from './useCard.ts'
 
 afterEach(() => vi.useRealTimers())
 
-async function showCard(id: string) {
-  const { world, scenario, renderer } = await frozenStart(id, 0)
+async function showCard(id: string, choice?: string) {
+  const { world, scenario, renderer, cue } = await (choice ? frozenOutcome(id, choice) : frozenStart(id, 0))
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   const story = openRun(world, scenario)
-  const shown = shallowRef({ renderer, run: story, frame: frameAt(story, cueInstant(story, 0)) })
+  const shown = shallowRef({ renderer, run: story, frame: frameAt(story, cueInstant(story, cue)) })
   const scope = effectScope()
   const card = scope.run(() => useCard(() => shown.value))!
   async function play(seconds: number, action?: Action) {
@@ -62,6 +62,22 @@ it('warns as soon as a repair starts to cost writes, before the picture counts a
   await play(15)
   vi.runAllTimers()
   expect(text()).toContain('efface')
+})
+
+it('gives the number of a cost that goes up and down only while the run is paused', async () => {
+  const { play, text } = await showCard('room-chooses', 'isoler-a')
+  await play(0, { type: 'lose-site', site: 'C' })
+  for (const seconds of [30, 10]) {
+    await play(seconds)
+    vi.runAllTimers()
+    expect(text()).toMatch(/efface \d/)
+    await play(1)
+    expect(text()).toContain('efface des')
+  }
+  await play(300)
+  vi.runAllTimers()
+  await play(1)
+  expect(text()).toContain('efface 525')
 })
 
 it('stops searching once it is gone', async () => {

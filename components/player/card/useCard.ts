@@ -5,10 +5,10 @@ import type { Micros } from '../../../sim/ui/numbers.ts'
 import { engineAt, type Frame, type Run } from '../../../sim/ui/run.ts'
 import type { AnyRenderer } from '../../scene/renderer.ts'
 import { actionsUntil, faultsOf } from '../intervention.ts'
-import { cardOf, COST_LIFETIME_MICROS, type Card, type Findings } from './card.ts'
+import { cardOf, COST_LIFETIME_MICROS, isCostUnsteady, type Card, type Findings } from './card.ts'
 import { forecastOf, isFresh, needsRepair } from './forecast.ts'
 import { earlierLossOf, withoutPastLosses } from './past-losses.ts'
-import { findRepair, type Recommendation } from './repair.ts'
+import { findRepair } from './repair.ts'
 
 /** A slice takes half a frame: half of the time that the page has just kept for itself, within these bounds. */
 const MIN_SLICE_MS = 8
@@ -52,8 +52,9 @@ export function useCard(shownOf: () => Shown | null): ComputedRef<Card | null> {
     searchedStakes = stakesOf(current)
     const earlierLoss = earlierLossOf(renderer, run, frame.at)
     const recommendation = yield* findRepair(renderer, origin, findings.value.forecast!, faults, earlierLoss)
-    findings.value = { ...findings.value, recommendation }
-    retryAt = frame.at + lifetimeOf(recommendation, current)
+    const peakAt = recommendation?.isPeak ? frame.at : findings.value.peakAt
+    findings.value = { ...findings.value, recommendation, searchedAt: frame.at, peakAt }
+    retryAt = frame.at + lifetimeOf(findings.value, current)
   }
 
   function nextWork(): Generator<void, void> | null {
@@ -94,8 +95,9 @@ export function useCard(shownOf: () => Shown | null): ComputedRef<Card | null> {
 }
 
 /** A repair may stop working as the outage goes on, so it is tried again whenever the outage has doubled in age. */
-function lifetimeOf(recommendation: Recommendation | null, shown: Shown): Micros {
-  if (recommendation?.lostCount) return COST_LIFETIME_MICROS
+function lifetimeOf(findings: Findings, shown: Shown): Micros {
+  const { recommendation } = findings
+  if (recommendation?.lostCount || isCostUnsteady(findings, shown.frame.at)) return COST_LIFETIME_MICROS
   const isWait = recommendation?.repair.length === 0
   if (isWait || shown.renderer.hasUncopiedWrites?.(shown.frame.view)) return MIN_RETRY_MICROS
   const outageAge = shown.frame.at - (appliedActionsOf(shown).at(-1)?.at ?? 0)
