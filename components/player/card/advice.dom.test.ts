@@ -6,7 +6,7 @@ import { explorePairs } from '../../../tests/support/explore/follow-pairs.ts'
 import { frozenOutcome, frozenStart } from '../../../tests/support/explore/frozen.ts'
 import { readCards } from '../../../tests/support/explore/read-cards.ts'
 import { createReport, formatFinding } from '../../../tests/support/explore/report.ts'
-import type { Action } from '../../../tests/support/explore/types.ts'
+import type { Action, Start } from '../../../tests/support/explore/types.ts'
 import type { CardReader, SeenCard } from '../../../tests/support/explore/visitor.ts'
 
 async function violationsOf(id: string, cue: number, reader = readCards, explore = exploreAdvice) {
@@ -77,24 +77,28 @@ it.each([
   expect(await violationsOf(id, cue, reader)).toContainEqual(expect.stringContaining(rule))
 })
 
+/** Follows only the loss of B, as each failure takes seconds. The card itself keeps every menu. */
+async function violationsAfterLosingB(start: Start, reader: CardReader) {
+  const report = createReport()
+  const renderer = { ...start.renderer, targetsOf: () => [{ kind: 'site', name: 'B' }] }
+  await exploreAdvice({ ...start, renderer }, report, (_, run) => reader(start, run))
+  return [...report.violations.values()].map(formatFinding)
+}
+
 it('reports a warning that goes away while the button still erases', async () => {
-  const start = await frozenOutcome('room-chooses', 'isoler-a')
-  // Offers only the loss of B, as each failure takes seconds to follow.
-  const targetsOf = () => [{ kind: 'site', name: 'B' }]
-  const forgetful: CardReader = (_, run) =>
+  const forgetful: CardReader = (start, run) =>
     planting(({ advice }, at) => ({
       advice: () => ({ ...advice(), text: at < run.log[0].at + 300 * SECOND ? advice().text : '' }),
     }))(start, run)
-  const report = createReport()
-  await exploreAdvice({ ...start, renderer: { ...start.renderer, targetsOf } }, report, forgetful)
-  const violations = [...report.violations.values()].map(formatFinding)
+  const violations = await violationsAfterLosingB(await frozenOutcome('room-chooses', 'isoler-a'), forgetful)
   expect(violations).toContainEqual(expect.stringContaining('card-is-current: the tap erases 525'))
 })
 
 it('reports a button that gives way to a wait', async () => {
   const hasty: CardReader = (start, run) =>
     readCards({ ...start, renderer: { ...start.renderer, isRuledOut: undefined } }, run)
-  expect(await violationsOf('kafka-two-two', 3, hasty)).toContainEqual(expect.stringContaining('advice-stays'))
+  const violations = await violationsAfterLosingB(await frozenStart('kafka-two-two', 3), hasty)
+  expect(violations).toContainEqual(expect.stringContaining('advice-stays'))
 })
 
 const saying = (text: string) => planting(() => ({ advice: () => ({ text, actions: [] }) }))
