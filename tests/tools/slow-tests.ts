@@ -23,6 +23,7 @@ export const SLOW_TESTS = [
   'sim/worlds/etcd/recorded/*.test.ts',
   'tests/compare/**/*.test.ts',
   // Many scenarios, failures or architectures
+  'components/player/card/card.dom.test.ts',
   'components/player/playback/playhead.test.ts',
   'components/scene/{after-failures,application-scenes,exploration,exploration-faults,verdict-agreement}.dom.test.ts',
   'components/scene/etcd/{labels,menu-items}.test.ts',

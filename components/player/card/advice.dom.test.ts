@@ -1,12 +1,11 @@
 /** A sample of what `npm run explore -- --advice` plays on the real talk, and faults that it must report. */
 import { expect, it } from 'vitest'
-import { SECOND } from '../../../sim/kernel/time.ts'
 import { exploreAdvice } from '../../../tests/support/explore/follow-advice.ts'
 import { explorePairs } from '../../../tests/support/explore/follow-pairs.ts'
-import { frozenOutcome, frozenStart } from '../../../tests/support/explore/frozen.ts'
+import { frozenStart } from '../../../tests/support/explore/frozen.ts'
 import { readCards } from '../../../tests/support/explore/read-cards.ts'
 import { createReport, formatFinding } from '../../../tests/support/explore/report.ts'
-import type { Action, Start } from '../../../tests/support/explore/types.ts'
+import type { Action } from '../../../tests/support/explore/types.ts'
 import type { CardReader, SeenCard } from '../../../tests/support/explore/visitor.ts'
 
 async function violationsOf(id: string, cue: number, reader = readCards, explore = exploreAdvice) {
@@ -75,30 +74,6 @@ it.each([
   ['card-says-service-returns', 'shop-one-vote', 0, rewording(/revient/, 'va être perturbé')],
 ])('reports %s on %s, from the picture', async (rule, id, cue, reader) => {
   expect(await violationsOf(id, cue, reader)).toContainEqual(expect.stringContaining(rule))
-})
-
-/** Follows only the loss of B, as each failure takes seconds. The card itself keeps every menu. */
-async function violationsAfterLosingB(start: Start, reader: CardReader) {
-  const report = createReport()
-  const renderer = { ...start.renderer, targetsOf: () => [{ kind: 'site', name: 'B' }] }
-  await exploreAdvice({ ...start, renderer }, report, (_, run) => reader(start, run))
-  return [...report.violations.values()].map(formatFinding)
-}
-
-it('reports a warning that goes away while the button still erases', async () => {
-  const forgetful: CardReader = (start, run) =>
-    planting(({ advice }, at) => ({
-      advice: () => ({ ...advice(), text: at < run.log[0].at + 300 * SECOND ? advice().text : '' }),
-    }))(start, run)
-  const violations = await violationsAfterLosingB(await frozenOutcome('room-chooses', 'isoler-a'), forgetful)
-  expect(violations).toContainEqual(expect.stringContaining('card-is-current: the tap erases 525'))
-})
-
-it('reports a button that gives way to a wait', async () => {
-  const hasty: CardReader = (start, run) =>
-    readCards({ ...start, renderer: { ...start.renderer, isRuledOut: undefined } }, run)
-  const violations = await violationsAfterLosingB(await frozenStart('kafka-two-two', 3), hasty)
-  expect(violations).toContainEqual(expect.stringContaining('advice-stays'))
 })
 
 const saying = (text: string) => planting(() => ({ advice: () => ({ text, actions: [] }) }))

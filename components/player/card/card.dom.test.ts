@@ -4,10 +4,13 @@ import { expect, it } from 'vitest'
 import { SECOND } from '../../../sim/kernel/time.ts'
 import { cueInstant, frameAt, openRun } from '../../../sim/run/run.ts'
 import { cardAt, cardText } from '../../../tests/support/cards.ts'
+import { exploreAdvice } from '../../../tests/support/explore/follow-advice.ts'
 import { frozenOutcome, frozenStart } from '../../../tests/support/explore/frozen.ts'
 import { drawPicture } from '../../../tests/support/explore/picture.ts'
+import { readCards } from '../../../tests/support/explore/read-cards.ts'
+import { createReport, formatFinding } from '../../../tests/support/explore/report.ts'
 import type { Action, Start } from '../../../tests/support/explore/types.ts'
-import { serviceAt, withActions } from '../../../tests/support/explore/visitor.ts'
+import { serviceAt, withActions, type CardReader } from '../../../tests/support/explore/visitor.ts'
 import { actionsOf } from './steps.ts'
 
 /** @param steps each action, with the seconds from the cue at which it is taken */
@@ -51,4 +54,29 @@ it('keeps the button of an unclean election once it has shown it', async () => {
   const { cardAfter } = play(await frozenStart('kafka-two-two', 3), [0, lose('B')], [40, restoreB])
   const hasButton = range(40, 61, 4).map(seconds => cardAfter(seconds).repair !== undefined)
   expect(hasButton).toEqual([false, false, false, false, true, true])
+})
+
+/** Follows only the loss of B, as each failure takes seconds. The card itself keeps every menu. */
+async function violationsAfterLosingB(start: Start, reader: CardReader) {
+  const report = createReport()
+  const renderer = { ...start.renderer, targetsOf: () => [{ kind: 'site', name: 'B' }] }
+  await exploreAdvice({ ...start, renderer }, report, (_, run) => reader(start, run))
+  return [...report.violations.values()].map(formatFinding)
+}
+
+it('the explorer reports a warning that goes away while the button still erases', async () => {
+  const forgetful: CardReader = (start, run) => {
+    const read = readCards(start, run)
+    const isLate = (at: number) => at >= run.log[0].at + 300 * SECOND
+    return at => ({ ...read(at), advice: () => ({ ...read(at).advice(), ...(isLate(at) && { text: '' }) }) })
+  }
+  const violations = await violationsAfterLosingB(isolatedA, forgetful)
+  expect(violations).toContainEqual(expect.stringContaining('card-is-current: the tap erases 525'))
+})
+
+it('the explorer reports a button that gives way to a wait', async () => {
+  const hasty: CardReader = (start, run) =>
+    readCards({ ...start, renderer: { ...start.renderer, isRuledOut: undefined } }, run)
+  const violations = await violationsAfterLosingB(await frozenStart('kafka-two-two', 3), hasty)
+  expect(violations).toContainEqual(expect.stringContaining('advice-stays'))
 })
