@@ -3,19 +3,23 @@
  * The sheet's table: who gets up on each architecture once it has its settings, then what happens without them.
  * It says everything in words, so that it reads in black and white.
  */
+import { inkOf } from '../../../core/drawing/tones.ts'
 import { architectures } from '../../../sim/ui/catalogue.ts'
 import { durationText } from './architecture-rows.ts'
 import OutcomeTable from './OutcomeTable.vue'
-import { SHEET_HEADINGS, sheetRows } from './sheet-rows.ts'
-import WithoutSettings from './WithoutSettings.vue'
+import { legendOf, SHEET_HEADINGS, sheetRows } from './sheet-rows.ts'
 
-const rows = sheetRows(architectures.results)
+const rows = sheetRows(architectures.results).map(row => ({ ...row, note: row.note ?? 'sans réglages' }))
+const legend = legendOf(rows)
 </script>
 
 <template>
   <figure class="architectures detailed">
     <OutcomeTable :headings="SHEET_HEADINGS" :rows="rows" />
-    <WithoutSettings :rows="rows" />
+    <div v-if="legend" class="legend">
+      <b :style="{ color: inkOf('good') }">{{ legend.meaning }}</b>
+      <div>{{ legend.risk }}</div>
+    </div>
     <figcaption>
       Un point est un control plane&#8239;; Mono-CP n’en a qu’un. Les arrêts de l’API ou des clients sont simulés&nbsp;:
       une VM démarre en
@@ -42,6 +46,12 @@ const rows = sheetRows(architectures.results)
 }
 .outcomes :deep([role='row'] > *) {
   white-space: normal;
+}
+.legend {
+  margin: 0.5em 0.45em;
+}
+.legend b {
+  font-size: 1.1em;
 }
 figcaption {
   font-size: 0.9em;

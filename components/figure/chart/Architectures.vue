@@ -37,7 +37,7 @@ const rows = computed(() =>
   <figure v-else class="architectures" :class="{ upright: isPortrait }">
     <figcaption>A porte la base. Même coupé de tout, il reste joignable par les clients.</figcaption>
     <OutcomeTable :headings="SHEET_HEADINGS" :rows="rows" />
-    <WithoutSettings :class="{ invisible: step === 0 }" :rows="allRows" brief />
+    <WithoutSettings :class="{ invisible: step === 0 }" :rows="allRows" />
   </figure>
 </template>
 

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { architectures } from '../../../sim/catalogue/architectures.ts'
 import { MINUTE } from '../../../sim/kernel/time.ts'
-import { MINOR_NOTES, sheetCell, sheetRows } from './sheet-rows.ts'
+import { legendOf, MINOR_NOTES, sheetCell, sheetRows } from './sheet-rows.ts'
 
 const harmless = {
   ...architectures.results.single.lostA!,
@@ -46,6 +46,24 @@ it('lists the failures that need the settings, and their losses', () => {
 it('follows the results when a speaker’s scenarios change them', () => {
   const rows = sheetRows({ ...RESULTS, twoOne: { ...losesA, linkCut: manual }, thirdZoneConditions: RESULTS.thirdZone })
   expect(rows.map(({ isRecommended }) => isRecommended)).toEqual([false, false, false, false, true])
+})
+
+it('says that the green rows are advised with their settings, and what they risk without', () => {
+  const { meaning, risk } = legendOf(sheetRows(RESULTS))!
+  expect(meaning).toMatch(/vert.*conseillons.*condition.*réglages/)
+  expect(risk).toMatch(/perdre des écritures.*lien est coupé.*coupé de tout/)
+})
+
+it('names only the risks that the results show', () => {
+  const { risk } = legendOf(sheetRows({ ...RESULTS, vmFailover: copes }))!
+  expect(risk).toContain('lien est coupé')
+  expect(risk).not.toMatch(/écritures|coupé de tout/)
+})
+
+it('sets no condition if the green rows need no settings, and has no legend if no row is green', () => {
+  const unconditional = legendOf(sheetRows({ ...RESULTS, vmFailover: copes, thirdZone: copes }))
+  expect(unconditional).toEqual({ meaning: expect.not.stringContaining('réglages'), risk: '' })
+  expect(legendOf(sheetRows({ ...RESULTS, vmFailoverConditions: losesA, thirdZoneConditions: losesA }))).toBeNull()
 })
 
 it('rounds times to the minute, and promises none where a person must act', () => {

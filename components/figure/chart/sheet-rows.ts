@@ -7,6 +7,7 @@ import { BY_CHANCE, outageOf, wakingChancesText, whoGetsUp, type Cell, type Outc
 
 export const SHEET_FAILURES = ['lostA', 'linkCut', 'isolatedA'] as const
 export const SHEET_HEADINGS = ['A s’éteint', 'Le lien A–B est\u00A0coupé', 'A tourne, coupé\u00A0de\u00A0tout']
+const CLAUSES = { lostA: 'si A s’éteint', linkCut: 'si le lien est coupé', isolatedA: 'si A est coupé de tout' }
 const NO_OUTAGE = 'aucun arrêt'
 const BRIEF_OUTAGE = 'arrêt bref'
 /** The slide leaves these out: a few seconds without the API may cost the customers nothing. */
@@ -36,6 +37,26 @@ export function sheetRows(results: typeof architectures.results): SheetRow[] {
     }
   })
   return mergeAlike(rows).sort((a, b) => Number(a.isRecommended) - Number(b.isRecommended))
+}
+
+/**
+ * What the green rows mean and on what condition, then what they risk otherwise. The frame is named too, for a sheet
+ * printed in black and white. Null if no row is green.
+ */
+export function legendOf(rows: readonly SheetRow[]): { meaning: string; risk: string } | null {
+  const advised = rows.filter(row => row.isRecommended)
+  if (advised.length === 0) return null
+  const meaning = 'Encadré en vert\u00A0: ce que nous conseillons'
+  // All the architectures share one sentence: a second one would make a speaker's full sheet overflow.
+  const cases = advised.flatMap(row => row.needsSettings)
+  if (cases.length === 0) return { meaning: `${meaning}.`, risk: '' }
+  const failures = SHEET_FAILURES.filter(each => cases.some(({ failure }) => failure === each))
+  const when = failures.map(failure => CLAUSES[failure]).join(', ou ')
+  const loss = cases.some(each => each.losesData) ? ' et de perdre des écritures' : ''
+  return {
+    meaning: `${meaning}, à condition d’appliquer les réglages.`,
+    risk: `Sans eux, vous risquez de vous lever${loss} ${when}.`,
+  }
 }
 
 /** Times are rounded, since the start of a VM is only assumed, and none is promised where a person must act. */
