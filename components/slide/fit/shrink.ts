@@ -47,7 +47,7 @@ export function fitSlide(page: HTMLElement, { mayShrink }: { mayShrink: boolean 
   return { scale, blocks }
 }
 
-/** Gives back their height to the pictures that the text has made too short. A small one, such as a logo, stays small. */
+/** Gives some height back to the pictures that the text has made too short. A small one, like a logo, stays small. */
 function keepHeights(pictures: Block[], minHeight: number): void {
   const short = pictures.filter(({ clientHeight }) => clientHeight < minHeight)
   const heights = short.map(({ clientHeight }) => clientHeight)
