@@ -55,8 +55,8 @@ function settingsOf(view: ElasticView, detail: boolean): string[] {
 
 /**
  * The outcome of a client's latest request, or of the last three if `detail`. A failure of the cluster outdates a
- * success, and a recovery outdates a failed request. A client that has sent nothing is idle, unless a user's failure keeps it
- * from the master.
+ * success, and a recovery outdates a failed request. A client that has sent nothing is idle, unless a user's failure
+ * keeps it from the master.
  */
 export function clientStatusOf(view: ElasticView, client: ClientView, detail: boolean, { hasUserActed = false } = {}) {
   const { name, site, requests } = client

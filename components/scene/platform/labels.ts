@@ -146,7 +146,7 @@ export function fractionText(share: number, noun: string): string {
   return `${numerator} ${noun}${numerator > 1 ? 's' : ''} sur ${denominator}`
 }
 
-/** How far back etcd has gone each time, µs. One restored member of several loses nothing, unless a majority follows. */
+/** How far back etcd went each time, µs. One restored member of several loses nothing, unless a majority follows. */
 export function etcdRollbacksOf({ recoveries, controlPlane, store }: PlatformView): number[] {
   const hasGoneBack = store === null ? controlPlane.members === 1 : store.lostWrites > 0
   return hasGoneBack ? recoveries.map(recovery => recovery.rpo) : []

@@ -61,7 +61,7 @@ function storageStatus(state: KafkaState, kernel: Kernel, message: Message): Sto
   return isOnAnyDisk(state, message) ? 'out-of-reach' : 'lost'
 }
 
-export const isOnAnyDisk = ({ brokers }: KafkaState, { id, partition }: Message) =>
+const isOnAnyDisk = ({ brokers }: KafkaState, { id, partition }: Message) =>
   brokers.some(b => !b.isDestroyed && b.replicas.some(r => r.partition === partition && hasMessage(r, id)))
 
 /** Traces any increase in the number of lost acknowledged messages per partition, mirror targets included. */
@@ -74,4 +74,14 @@ export function countLosses(state: KafkaState, kernel: Kernel): void {
       recordEvent(kernel, Code.MessagesLost, partition, lostCount - state.lostMessageCounts[partition], lostCount)
     state.lostMessageCounts[partition] = Math.max(state.lostMessageCounts[partition], lostCount)
   }
+}
+
+const MAX_LOST_RECORDS = 4
+
+export function lossView(state: KafkaState, kernel: Kernel, partition: number) {
+  const lost = state.lostMessageCounts[partition]
+  const isLost = (m: Message) => m.partition === partition && deliveryStatusOf(state, kernel, m) === 'lost'
+  const messages = lost === 0 ? [] : state.messages.filter(isLost)
+  const lastLost = messages.slice(-MAX_LOST_RECORDS).map(m => m.id + 1)
+  return { lost, lastLost, erased: messages.filter(m => !isOnAnyDisk(state, m)).length }
 }

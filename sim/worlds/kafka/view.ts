@@ -8,7 +8,7 @@ import { siteNameOf } from '../../kernel/network.ts'
 import { isStopped } from './connection.ts'
 import { isUnfenced, minIsrOf, type Image, type Partition } from './image.ts'
 import { maximalIsr, partitionAt } from './isr.ts'
-import { countOnLeaderSiteOnly, deliveryStatusOf, isOnAnyDisk, leaderOf, type DeliveryStatus } from './losses.ts'
+import { countOnLeaderSiteOnly, deliveryStatusOf, leaderOf, lossView, type DeliveryStatus } from './losses.ts'
 import {
   ERROR_NAMES,
   ACKS_ALL,
@@ -107,7 +107,7 @@ export interface PartitionView {
   readonly forced: boolean
   /** Number of acknowledged messages lost. */
   readonly lost: number
-  /** The numbers of the last `MAX_LOST_RECORDS` acknowledged messages that are lost. */
+  /** The numbers of the last few acknowledged messages that are lost. */
   readonly lastLost: readonly number[]
   /** Of the `lost` messages, those that no disk holds any more. */
   readonly erased: number
@@ -187,7 +187,6 @@ export interface KafkaView {
 }
 
 const MAX_LOG_RECORDS = 10
-const MAX_LOST_RECORDS = 4
 const MAX_CLIENT_MESSAGES = 20
 
 export function view(state: KafkaState, kernel: Kernel): KafkaView {
@@ -311,14 +310,6 @@ function partitionView(state: KafkaState, kernel: Kernel, partitionIndex: number
     ...lossView(state, kernel, partitionIndex),
     onLeaderSiteOnly: countOnLeaderSiteOnly(state, partitionIndex, partition.leader),
   }
-}
-
-function lossView(state: KafkaState, kernel: Kernel, partition: number) {
-  const lost = state.lostMessageCounts[partition]
-  const isLost = (m: Message) => m.partition === partition && deliveryStatusOf(state, kernel, m) === 'lost'
-  const messages = lost === 0 ? [] : state.messages.filter(isLost)
-  const lastLost = messages.slice(-MAX_LOST_RECORDS).map(m => m.id + 1)
-  return { lost, lastLost, erased: messages.filter(m => !isOnAnyDisk(state, m)).length }
 }
 
 function clientView(state: KafkaState, kernel: Kernel, client: Client): ClientView {
