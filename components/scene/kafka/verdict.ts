@@ -29,8 +29,9 @@ export function lossOf(view: KafkaView): Loss {
 }
 
 export function isRuledOut(view: KafkaView, action: KafkaAction): boolean {
-  // The controller is about to fence that broker, and refuses the election until it has registered again.
-  if (action.type === 'elect-unclean') return view.brokers.some(broker => broker.hasStaleRegistration)
+  // The controller is about to fence that broker, which changes what an operator can and must do.
+  const isAdministration = action.type === 'elect-unclean' || action.type === 'configure'
+  if (isAdministration) return view.brokers.some(broker => broker.hasStaleRegistration)
   // A dark site comes back whole, not machine by machine.
   const machines = machinesOf(view)
   return action.type === 'restart' && machines.some(m => m.name === action.machine && siteHeading(view, m.site).lost)
