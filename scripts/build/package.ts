@@ -39,8 +39,14 @@ export async function bundleTo(folder: string): Promise<void> {
         checks: { ineffectiveDynamicImport: false, bundlerTimings: false },
         // Otherwise a comment names the source file of each part of the bundle.
         experimental: { attachDebugInfo: 'none' },
-        // Editors read the documentation in `sim.d.ts`.
-        output: { entryFileNames: '[name].js', chunkFileNames: 'parts/[name]-[hash].js', comments: { jsdoc: false } },
+        output: {
+          entryFileNames: '[name].js',
+          chunkFileNames: 'parts/[name]-[hash].js',
+          // Editors read the documentation in `sim.d.ts`.
+          comments: { jsdoc: false },
+          // Only variables get short names. Functions and lines stay, so that a stack trace can be read.
+          minify: { compress: false, mangle: { keepNames: true }, codegen: { removeWhitespace: false } },
+        },
       },
     },
   })
