@@ -7,6 +7,7 @@ import { join } from 'node:path'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { write } from '../support/deck-files.ts'
 import { copyProject, runScript } from '../support/project.ts'
+import { findFaintText } from './contrast.ts'
 import { PHONE } from './first-tap.ts'
 import { findJumps, openWithout } from './snapshot-checks.ts'
 import { startDeck, waitForSlide, type Deck, type OpenOptions } from './support.ts'
@@ -135,7 +136,7 @@ it('a speaker’s window shows those slides once the server has stopped', async 
     await page.locator('.slidev-page-active').getByText('Bonjour').first().waitFor()
   }
   const output = page.locator('.slidev-runner-output').getByText('Bonjour')
-  expect(await output.evaluate(element => getComputedStyle(element).color)).toBe('rgb(255, 255, 255)')
+  expect(await findFaintText(output)).toEqual([])
   expect(await page.locator('.load-status').count()).toBe(0)
   await page.keyboard.press('ArrowDown')
   const sizeOf = (code: string) =>

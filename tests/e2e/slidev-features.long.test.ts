@@ -84,7 +84,7 @@ describe('with every feature on', () => {
     const page = await open('clics?replay=0')
     await visible(page, '.slidev-vclick-hidden').waitFor()
     await page.keyboard.press('ArrowRight')
-    await page.locator('.slidev-vclick-current', { hasText: 'Avec lui' }).waitFor()
+    await page.locator('.slidev-vclick-current:visible', { hasText: 'Avec lui' }).waitFor()
     await page.locator('.rough-annotation path').first().waitFor({ state: 'attached' })
     await page.keyboard.press('ArrowDown')
     await text(page, 'heartbeat-interval').waitFor()
