@@ -75,7 +75,8 @@ const ACTION_COUNT = countForSuite(1_200, 25_000)
 const LINK_COUNT = countForSuite(1_500, 30_000)
 const TOTAL_COUNT = SCENARIO_COUNT + DESCRIPTION_COUNT + ACTION_COUNT + LINK_COUNT
 
-describe(`${TOTAL_COUNT} inputs`, () => {
+// The last test reads what the others have counted.
+describe(`${TOTAL_COUNT} inputs`, { shuffle: false }, () => {
   afterAll(() => expect(Object.keys(Object.prototype)).toEqual([]))
 
   it(`${SCENARIO_COUNT} scenario files are each playable or rejected in French`, () => {
