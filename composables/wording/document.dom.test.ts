@@ -71,6 +71,25 @@ it('renames the application in text and accessible names, before the labels', as
   expect(wrapper.get('th').attributes('aria-label')).toBe('Du portail')
 })
 
+it('renames the application outside the slides, in what is already there and in what is added', async () => {
+  renameTo('le portail')
+  const page = document.createElement('div')
+  page.innerHTML = '<p>La boutique</p>'
+  onTestFinished(rewordDocument(page, () => undefined).stop)
+  page.insertAdjacentHTML('beforeend', '<p>, de la boutique</p>')
+  await flushPromises()
+  expect(page.textContent).toBe('Le portail, du portail')
+})
+
+it('applies the labels to a slide that is already there, and to an element added to it', async () => {
+  const page = document.createElement('div')
+  page.innerHTML = '<p>oui</p> <main><div data-slidev-no="1"><p>oui</p> </div></main>'
+  onTestFinished(rewordDocument(page, () => ({ oui: 'non' })).stop)
+  page.querySelector('[data-slidev-no]').insertAdjacentHTML('beforeend', '<p>oui</p>')
+  await flushPromises()
+  expect(page.textContent).toBe('oui non non')
+})
+
 it('sizes a drawing for the replacement', async () => {
   const { wrapper } = await draw({ a: 'un texte bien plus long' }, () =>
     h('svg', [

@@ -2,7 +2,7 @@
  * Rewords the page's text as it is written, so that tables, captions, panels and the speakers' own components need no
  * code for it. Observers run before the browser paints, so the original never shows.
  */
-import { reword } from './reword.ts'
+import { renamedApplication, reword } from './reword.ts'
 
 const ATTRIBUTES = ['aria-label', 'title', 'alt']
 /**
@@ -10,6 +10,7 @@ const ATTRIBUTES = ['aria-label', 'title', 'alt']
  * Slidev's side editor, which shows the source.
  */
 const UNTOUCHED = '[data-reworded], style, script, textarea, #page-root > .shadow'
+const SLIDE = '[data-slidev-no]'
 
 /**
  * @param labelsOf gives the `labels` of a slide, by its number
@@ -23,7 +24,7 @@ export function rewordDocument(root: Element, labelsOf: (slideNo: number) => unk
     const current = node instanceof Text ? node.data : node.value
     const change = changes.get(node)
     const original = change?.written === current ? change.original : current
-    const slideNo = element.closest('[data-slidev-no]')?.getAttribute('data-slidev-no')
+    const slideNo = element.closest(SLIDE)?.getAttribute('data-slidev-no')
     const written = reword(original, slideNo ? labelsOf(Number(slideNo)) : undefined)
     if (written === current) return
     changes.set(node, { original, written })
@@ -46,10 +47,17 @@ export function rewordDocument(root: Element, labelsOf: (slideNo: number) => unk
     }
   }
 
+  /** Labels apply only to slides, and going through the whole article would hold up a phone. */
+  function rewordAdded(node: Node): void {
+    const isOutsideSlides = node instanceof Element && !node.closest(SLIDE)
+    if (isOutsideSlides && !renamedApplication.value) node.querySelectorAll(SLIDE).forEach(rewordTree)
+    else rewordTree(node)
+  }
+
   const observer = new MutationObserver(records => {
     for (const { type, target, addedNodes } of records) {
       if (type === 'attributes') rewordAttributes(target as Element)
-      else if (type === 'childList') addedNodes.forEach(rewordTree)
+      else if (type === 'childList') addedNodes.forEach(rewordAdded)
       else {
         // The new text may equal the former one's replacement.
         changes.delete(target as Text)
@@ -60,6 +68,6 @@ export function rewordDocument(root: Element, labelsOf: (slideNo: number) => unk
     observer.takeRecords()
   })
   observer.observe(root, { subtree: true, childList: true, characterData: true, attributeFilter: ATTRIBUTES })
-  rewordTree(root)
+  rewordAdded(root)
   return { refresh: () => rewordTree(root), stop: () => observer.disconnect() }
 }
