@@ -50,5 +50,5 @@ export function describeLinkState(link: AnyLink): string {
 
 export const describeLinkWithEnds = (link: AnyLink) => `De ${link.from} à ${link.to} : ${describeLinkState(link)}.`
 
-const LIST_FORMAT = new Intl.ListFormat('fr')
-export const listText = (items: readonly string[]) => LIST_FORMAT.format(items)
+/** The first formatter of a page is slow to create, so none is created while this module loads. */
+export const listText = (items: readonly string[]) => new Intl.ListFormat('fr').format(items)
