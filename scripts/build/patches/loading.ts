@@ -16,6 +16,21 @@ export const loadingPatches = (mode: string): Plugin[] => [
   // The dialog shows this logo at 20 px, and the PNG adds 94 kB to the package and to the single file.
   replaceCode('vector-logo', /@slidev\/client\/internals\/InfoDialog\.vue$/, 'assets/logo.png', 'assets/logo.svg'),
   ...markOnDemand().map(inBuild),
+  ...keepStylesAtStart(),
+]
+
+/** As it starts, Slidev has the browser restyle a prerendered page three times, which holds up a phone. */
+const keepStylesAtStart = (): Plugin[] => [
+  // It adds then removes a rule against transitions, even if the colour scheme is already the right one.
+  replaceCode(
+    'same-scheme',
+    /@slidev\/client\/logic\/dark\.ts$/,
+    /(?=const style = )/,
+    `const { classList } = document.documentElement;
+      if (classList.contains('dark') === v) return void classList.toggle('light', !v);`,
+  ),
+  // It sets `--vh` for browsers without `dvh`, which the deck does not support.
+  replaceCode('no-vh', /@slidev\/client\/setup\/main\.ts$/, /setMaxHeight\(\)\s+window\.addEventListener.*/, ''),
 ]
 
 /** Slidev starts its drawing library in every window. This spares a visitor 6 kB. */
