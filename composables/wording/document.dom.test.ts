@@ -85,7 +85,7 @@ it('applies the labels to a slide that is already there, and to an element added
   const page = document.createElement('div')
   page.innerHTML = '<p>oui</p> <main><div data-slidev-no="1"><p>oui</p> </div></main>'
   onTestFinished(rewordDocument(page, () => ({ oui: 'non' })).stop)
-  page.querySelector('[data-slidev-no]').insertAdjacentHTML('beforeend', '<p>oui</p>')
+  page.querySelector('[data-slidev-no]')!.insertAdjacentHTML('beforeend', '<p>oui</p>')
   await flushPromises()
   expect(page.textContent).toBe('oui non non')
 })
