@@ -26,6 +26,8 @@ async function figuresBySlide(root: string, site: string) {
       const slide = page.locator(`#slideshow .slidev-page-${no}`)
       for (const figure of await slide.locator('[data-waitfor]').all())
         await figure.locator((await figure.getAttribute('data-waitfor'))!).waitFor({ state: 'attached' })
+      // The cover's simulation loads once the browser is idle, and adds its buttons.
+      if (no === 1) await slide.locator('.live-cluster').waitFor({ state: 'attached' })
       figures[no] = await slide.evaluate(figuresOf)
     }
     expect(await walkSlides(deck, page, browserErrors, inspect, { skipsClicks: true })).toEqual([])
