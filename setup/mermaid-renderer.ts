@@ -5,8 +5,13 @@ import mermaid from 'mermaid/dist/mermaid.esm.mjs'
 import { moveLabelsOffArrows } from '../core/drawing/mermaid-labels.ts'
 import setupMermaid from './mermaid.ts'
 
-/** Slidev removes the width of a diagram that has a `scale`. No style sheet reaches into its shadow tree. */
-const FIT_STYLE = '<style>svg { width: 100%; min-height: 0 }</style>'
+/**
+ * Slidev removes the width of a diagram that has a `scale`. No style sheet reaches into its shadow tree, so the minimum
+ * size of `styles/fit.css` is repeated here.
+ */
+const FIT_STYLE = `<style>:host > svg {
+  width: 100%; min-width: var(--min-picture-width, 0); min-height: var(--min-picture-height, 0)
+}</style>`
 
 let diagramCount = 0
 

@@ -1,26 +1,26 @@
 <script setup lang="ts">
-/** In the presenter's window of the development server, tells the author that the slide's content does not fit. */
+/** In the presenter's window of the development server, tells the author that the slide is cut or illegible. */
 import { ref, useTemplateRef } from 'vue'
 import { useIntervalFn } from '@vueuse/core'
 import { useIsDisplayed } from '../../composables/slidev.ts'
-import { findOverflowingSlides, OVERFLOW_ADVICE } from '../../core/paper/overflow.ts'
+import { describeFaults, measureSlides } from '../../core/paper/overflow.ts'
 
 /** An edit, a click, a font or an image may each change the layout. */
 const CHECK_INTERVAL_MS = 1000
 
 const warning = useTemplateRef('warning')
 const isDisplayed = useIsDisplayed()
-const overflows = ref(false)
+const faults = ref<string | null>(null)
 
 useIntervalFn(() => {
   const slide = warning.value?.closest('.slidev-page')
-  overflows.value = !!slide && isDisplayed.value && findOverflowingSlides([slide])[0]
+  faults.value = slide && isDisplayed.value ? describeFaults(measureSlides([slide])[0]) : null
 }, CHECK_INTERVAL_MS)
 </script>
 
 <template>
-  <div v-show="overflows" ref="warning" class="frame-overflow">
-    <template v-if="overflows">Cette diapositive déborde&nbsp;: {{ OVERFLOW_ADVICE }}.</template>
+  <div v-show="faults" ref="warning" class="frame-overflow">
+    <template v-if="faults">Cette diapositive {{ faults }}.</template>
   </div>
 </template>
 

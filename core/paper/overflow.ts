@@ -1,13 +1,41 @@
-/** Finds content that does not fit on its slide, for the development server and for the export. */
+/** Finds the slides that are cut or illegible, for the development server, the export and the build. */
 
-export const OVERFLOW_ADVICE = 'raccourcissez-la, coupez-la en deux, ou écrivez `zoom: 0.5` dans son en-tête'
+/** Shrinking leaves no text under this size without a warning. In px of the 980 × 552 slide. */
+export const MIN_TEXT_PX = 12
+
+/** The sizes are in px of the slide. Null means that shrinking has touched no such text. */
+export interface DrawnSlide {
+  isCut: boolean
+  smallestTextPx: number | null
+  smallestLabel: { px: number; isDiagramTall: boolean } | null
+}
+
+/** What is wrong with a slide and its remedy, to follow « la diapositive 12 ». Null if nothing is. */
+export function describeFaults({ isCut, smallestTextPx, smallestLabel }: DrawnSlide): string | null {
+  const rounded = (px: number) => Math.round(10 * px) / 10
+  const written = (px: number) => `${String(rounded(px)).replace('.', ',')}\u00A0px`
+  const hasSmallText = smallestTextPx !== null && rounded(smallestTextPx) < MIN_TEXT_PX
+  const hasSmallLabels = smallestLabel !== null && rounded(smallestLabel.px) < MIN_TEXT_PX
+
+  const faults = [
+    isCut && 'déborde',
+    hasSmallText && `a un texte trop petit (${written(smallestTextPx)})`,
+    hasSmallLabels && `a un schéma aux libellés trop petits (${written(smallestLabel.px)})`,
+  ].filter(Boolean)
+  if (faults.length === 0) return null
+
+  const diagramRemedy = smallestLabel?.isDiagramTall ? 'dessinez le schéma de gauche à droite' : 'simplifiez le schéma'
+  return `${faults.join(' et ')}\u00A0: coupez-la en deux, ou ${hasSmallLabels ? diagramRemedy : 'raccourcissez-la'}`
+}
 
 /**
- * For each slide, or sheet around one, whether it is still too tall once it has shrunk, or a text or an image leaves it
- * or is cut by its code block. The export sends this function to the browser, so it uses nothing outside itself.
+ * Measures what each slide, or sheet around one, shows once it has shrunk. The export sends this function to the
+ * browser, so it uses nothing outside itself.
  */
-export function findOverflowingSlides(slides: Element[]): boolean[] {
+export function measureSlides(slides: Element[]): DrawnSlide[] {
   const range = document.createRange()
+  /** Marks and indices are small by nature. */
+  const NEVER_TOO_SMALL = 'sup, sub, .katex > *, math, style, title, desc, .visually-hidden, .sr-only'
 
   function sticksOut(box: DOMRect, container: Element): boolean {
     const { left, top, right, bottom } = container.getBoundingClientRect()
@@ -15,6 +43,7 @@ export function findOverflowingSlides(slides: Element[]): boolean[] {
     return Math.max(left - box.left, top - box.top, box.right - right, box.bottom - bottom) > (right - left) / 200
   }
 
+  /** Whether a text or an image leaves the slide, or is cut by its code block. */
   function overflows(node: Node, containers: Element[]): boolean {
     if (node instanceof Text ? node.data.trim() : node.nodeName === 'IMG' || node.nodeName === 'VIDEO') {
       range.selectNode(node)
@@ -30,10 +59,78 @@ export function findOverflowingSlides(slides: Element[]): boolean[] {
     return [...node.childNodes].some(child => overflows(child, clips ? [...containers, node] : containers))
   }
 
-  return slides.map(slide => {
-    const page = slide.querySelector('.slidev-page') ?? slide
-    if (page.hasAttribute('data-too-tall')) return true
+  /** The element and those in it, with Mermaid's shadow trees. */
+  function elementsOf(element: Element): Element[] {
+    if (element.matches(NEVER_TOO_SMALL)) return []
+    return [element, ...[...(element.shadowRoot ?? element).children].flatMap(elementsOf)]
+  }
+
+  /** What the transforms of an element and of its ancestors make of its height. Zero if it is not drawn. */
+  function screenScaleOf(element: Element): number {
+    if (element instanceof SVGGraphicsElement) {
+      const matrix = element.getScreenCTM()
+      return matrix && element.getClientRects().length > 0 ? Math.hypot(matrix.c, matrix.d) : 0
+    }
+    if (element.getClientRects().length === 0) return 0
+    // A box's rounded height would give a wrong scale to one line of text.
+    const { transform, scale } = getComputedStyle(element)
+    const { c, d } = new DOMMatrix(transform)
+    const ownScale = Math.hypot(c, d) * (parseFloat(scale.split(' ').at(1) ?? scale) || 1)
+    return ownScale * boxScaleOf(element.parentElement ?? (element.getRootNode() as ShadowRoot).host)
+  }
+
+  function boxScaleOf(element: Element | undefined): number {
+    if (!element) return 1
+    const hasNoBox = getComputedStyle(element).display === 'contents'
+    return hasNoBox ? boxScaleOf(element.parentElement!) : screenScaleOf(element)
+  }
+
+  /** On screen. Null if there is no text. */
+  function smallestTextOf(elements: Element[]): number | null {
+    const hasText = (element: Element) =>
+      element.matches('.katex') || [...element.childNodes].some(node => node instanceof Text && node.data.trim())
+    const sizes = elements
+      .filter(hasText)
+      .map(each => parseFloat(getComputedStyle(each).fontSize) * screenScaleOf(each))
+    const drawnSizes = sizes.filter(size => size > 0)
+    return drawnSizes.length > 0 ? Math.min(...drawnSizes) : null
+  }
+
+  /** Whether a diagram is drawn smaller than its own units, or than the size that its speaker gave it. */
+  function isReduced(svg: SVGSVGElement): boolean {
+    const units = svg.viewBox.baseVal
+    if (!units?.height) return false
+    const givenWidth = Number(svg.getAttribute('width'))
+    const givenHeight = Number(svg.getAttribute('height'))
+    const givenScale = Math.min(givenWidth / units.width || Infinity, givenHeight / units.height || Infinity)
+    const drawnScale = Math.min((svg.clientWidth + 1) / units.width, (svg.clientHeight + 1) / units.height)
+    return drawnScale < (Number.isFinite(givenScale) ? givenScale : 1)
+  }
+
+  function measure(page: Element): DrawnSlide {
     // A template covers the margins too, which are outside the page.
-    return [...page.children].some(child => !child.matches('.frame-background') && overflows(child, [page]))
-  })
+    const content = [...page.children].filter(child => !child.matches('.frame-background'))
+    const isCut = page.hasAttribute('data-cut') || content.some(child => overflows(child, [page]))
+    const screenPxPerPx = boxScaleOf(page.parentElement!)
+
+    const shrunk = [...page.querySelectorAll('[data-shrunk]')].flatMap(elementsOf)
+    // A simulation's controls and panels are the deck's own text.
+    const text = smallestTextOf(shrunk.filter(each => each.getRootNode() === document && !each.closest('svg, .run')))
+
+    const svgs = content.flatMap(elementsOf).filter(element => element instanceof SVGSVGElement)
+    const labels = svgs
+      .filter(svg => shrunk.length > 0 || isReduced(svg))
+      .flatMap(svg => {
+        const px = smallestTextOf(elementsOf(svg))
+        const units = svg.viewBox.baseVal
+        // Only the layout of a Mermaid graph has a direction.
+        const hasDirection = /^(?:flowchart|stateDiagram|class|er)/.test(svg.ariaRoleDescription ?? '')
+        const isDiagramTall = hasDirection && units.height / svg.clientHeight > units.width / svg.clientWidth
+        return px === null ? [] : { px: px / screenPxPerPx, isDiagramTall }
+      })
+    const [smallestLabel = null] = labels.sort((a, b) => a.px - b.px)
+    return { isCut, smallestTextPx: text === null ? null : text / screenPxPerPx, smallestLabel }
+  }
+
+  return slides.map(slide => measure(slide.querySelector('.slidev-page') ?? slide))
 }

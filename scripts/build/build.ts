@@ -19,6 +19,7 @@ import type { BuildReport } from './privacy/build-report.ts'
 import { closingLines } from './privacy/closing-lines.ts'
 import { inlineDeck, SINGLE_FILE_OPTIONS, SINGLE_FILE_ENV } from './single-file.ts'
 import { DESTINATION_ENV, NO_PRERENDERING_ENV, PDFS_ENV } from '../deck/modules/constants.ts'
+import { takeSlideWarnings } from './export/slide-warnings.ts'
 import { addPdfs } from './site/pdfs.ts'
 import { addPreviews } from './site/previews.ts'
 import { runSlidev, type Check } from './slidev.ts'
@@ -105,7 +106,7 @@ export async function buildDeck(args: string[], check: Check): Promise<string[]>
   }
   console.log('Vérification et compilation des diapositives…')
   const lines = await closingLines(await withBuiltDeck(args, finish, check))
-  return [...lines, ...kept]
+  return [...lines, ...kept, ...takeSlideWarnings()]
 }
 
 /** @param destination a file name, or a folder whose other files are left alone */

@@ -16,6 +16,7 @@ import { GUIDE_FILE, hasGuide } from './recovery-guide.ts'
 import { exitWithNpm } from '../exit-with-npm.ts'
 import { renderDocument, verifySingleFile, type DocumentFormat, type RenderCache } from './export/documents.ts'
 import { describeFailures } from './export/failures.ts'
+import { takeSlideWarnings } from './export/slide-warnings.ts'
 import { runMain } from '../main.ts'
 import { checkDeck } from './check-deck.ts'
 import { startBuild } from '../deck/once-per-build.ts'
@@ -225,6 +226,7 @@ async function main(): Promise<void> {
     },
     (error: Error) => reportFailure(formats, error),
   )
+  for (const warning of takeSlideWarnings()) console.warn(warning)
   const missing = formats
     .filter(format => failures.has(format))
     .map(format => ({ format, path: exportPath(format), cause: failures.get(format)! }))

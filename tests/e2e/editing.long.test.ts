@@ -240,7 +240,7 @@ it('tells the presenter alone that a slide overflows, until it fits', async () =
   await page.locator('#slideshow h1:visible').waitFor()
   writeFileSync(CHAPTER, before.replace(/(?<=routeAlias: muette[^#]*# .*\r\n)/, '- ligne\r\n'.repeat(22)))
   await warning.waitFor()
-  await projector.locator('.slidev-page-active[data-too-tall]').waitFor()
+  await projector.locator('.slidev-page-active[data-cut]').waitFor()
   expect(await projector.locator('.frame-overflow').count()).toBe(0)
   writeFileSync(CHAPTER, before)
   await warning.waitFor({ state: 'detached' })

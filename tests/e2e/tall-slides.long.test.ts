@@ -1,76 +1,16 @@
-/** The body of a slide that is too tall shrinks as a whole, down to the sizes of stock Slidev. */
+/** A slide that is too tall or too wide shrinks, and stays legible unless the speaker is told. */
 import { cpSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Locator, Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
-import { findOverflowingSlides } from '../../core/paper/overflow.ts'
+import { describeFaults, measureSlides } from '../../core/paper/overflow.ts'
 import { ROOT } from '../../scripts/deck/deck.ts'
 import { write } from '../support/deck-files.ts'
 import { buildProject, copyProject, runScript } from '../support/project.ts'
 import { startDeck, waitForSlide, type Deck } from './support.ts'
+import { FILES, SLIDES } from './tall-slides.ts'
 
-const repeat = (count: number, line: (i: number) => string) =>
-  Array.from({ length: count }, (_, i) => line(i)).join('\n')
-const lines = (count: number, value = 'valeur') => repeat(count, i => `cle${i}: ${value}`)
-const bullets = (count: number) => repeat(count, i => `- Point ${i}`)
-const fence = (code: string, options = '') => `\`\`\`yaml ${options}\n${code}\n\`\`\``
-const diagram = (options = '') => `\`\`\`mermaid ${options}\ngraph TB\n${repeat(6, i => `n${i} --> n${i + 1}`)}\n\`\`\``
-const TEXT = 'Une phrase.\n\n'
-const PHOTO = '![Une salle](/salle.svg)\n\n'
-
-interface Slide {
-  body: string
-  header?: string
-  /** By default, it shrinks and then fits. */
-  keepsSize?: boolean
-  overflows?: boolean
-  clicks?: number
-}
-
-const SLIDES: Record<string, Slide> = {
-  'short': { body: fence(lines(13)), keepsSize: true },
-  'listing': { body: fence(lines(22)) },
-  'imported': { body: '<<< @/snippets/long.yaml {2|3}{lines: true}', clicks: 1 },
-  'between-texts': { body: `${TEXT.repeat(2)}${fence(lines(14))}\n\n${TEXT}` },
-  'stacked': { body: `${fence(lines(8))}\n\n<v-click>\n\n${fence(lines(8))}\n\n</v-click>`, clicks: 1 },
-  'wrapped': {
-    body: `::left::\n\n${fence(lines(8, 'un mot '.repeat(6)))}\n\n::right::\n\n${TEXT}`,
-    header: 'layout: split',
-  },
-  'columns': { body: `${fence(lines(5))}\n\n::right::\n\n${fence(lines(22))}`, header: 'layout: two-cols' },
-  'above-bottom': { body: `::left::\n\n${bullets(8)}\n\n::bottom::\n\n${TEXT}`, header: 'layout: two-cols-header' },
-  'beside-photo': { body: bullets(11), header: 'layout: image-right\nimage: /salle.svg' },
-  'centred': { body: bullets(11), header: 'layout: center' },
-  'margins': { body: bullets(11), header: 'margins: { bottom: 12% }' },
-  'grid': { body: `<div class="grid grid-cols-2">\n\n${fence(lines(18))}\n\n${TEXT}</div>` },
-  'list': { body: bullets(12) },
-  'table': { body: `| a | b |\n|---|---|\n${repeat(11, i => `| ${i} | x |`)}` },
-  'photo-and-text': { body: PHOTO + bullets(3), keepsSize: true },
-  'photo-and-listing': { body: PHOTO + fence(lines(10)) },
-  'photo-without-room': { body: PHOTO + bullets(9) },
-  'small-image': { body: `![Une pastille](/pastille.svg)\n\n${bullets(6)}`, keepsSize: true },
-  'diagram': { body: `${diagram()}\n\n${bullets(8)}` },
-  'scaled-diagram': { body: `${diagram('{scale: 0.7}')}\n\n${TEXT}`, keepsSize: true },
-  'diagram-in-a-box': { body: `<div>\n\n${diagram('{scale: 0.9}')}\n\n</div>\n\n${TEXT.repeat(2)}` },
-  'drawing': { body: `<Picture name="mono-control-plane" :click="0" />\n\n${bullets(8)}` },
-  'scrolling': { body: fence(lines(40), `{*}{maxHeight: '300px'}`), keepsSize: true },
-  'placed-by-hand': { body: `${TEXT}<p class="absolute bottom-0 left-100">En bas</p>`, keepsSize: true },
-  'magic-move': { body: `\`\`\`\`md magic-move\n${fence(lines(3))}\n${fence(lines(18))}\n\`\`\`\``, clicks: 1 },
-  'switch': {
-    body: `<v-switch>\n<template #0>Peu</template>\n<template #1>\n\n${fence(lines(18))}\n\n</template>\n</v-switch>`,
-    clicks: 1,
-  },
-  'condition': {
-    body: `${bullets(6)}\n\n<div v-if="$clicks > 0">\n\n${fence(lines(6))}\n\n</div>`,
-    header: 'clicks: 1',
-    clicks: 1,
-  },
-  'zoomed': { body: bullets(10), header: 'zoom: 0.8', keepsSize: true },
-  'zoomed-too-little': { body: bullets(10), header: 'zoom: 1', keepsSize: true, overflows: true },
-  'advised-zoom': { body: bullets(18), header: 'zoom: 0.5', keepsSize: true },
-  'endless': { body: `${bullets(6)}\n\n${fence(lines(20))}`, overflows: true },
-}
 const ALIASES = Object.keys(SLIDES)
 const numberOf = (alias: string) => ALIASES.indexOf(alias) + 2
 
@@ -81,13 +21,7 @@ beforeAll(async () => {
   copyProject(root)
   rmSync(join(root, 'pages'), { recursive: true })
   cpSync(join(ROOT, 'tests/e2e/fixtures/sampler/public'), join(root, 'public'), { recursive: true })
-  const slides = Object.entries(SLIDES).map(
-    ([alias, { body, header = '' }]) => `---\nrouteAlias: ${alias}\n${header}\n---\n\n# Un essai\n\n${body}\n`,
-  )
-  write(root, {
-    'slides.md': ['---\ntheme: none\npreloadImages: false\nfonts: { provider: none }\n---\n\n# Essai\n', ...slides].join('\n'),
-    'snippets/long.yaml': lines(20),
-  })
+  write(root, FILES)
   await buildProject(root, ['--without-prerendering'])
   deck = await startDeck(join(root, 'dist'), '/', root)
 })
@@ -107,21 +41,33 @@ async function open(path: string, viewport = { width: 1280, height: 720 }): Prom
   return page
 }
 
-/** What the room sees, in px of the 980 × 552 slide before its zoom and margins. Runs in the browser. */
+/** What the room sees, in px of the 980 × 552 slide. Runs in the browser. */
 function measure(slide: HTMLElement) {
-  const pageScale = slide.getBoundingClientRect().height / slide.offsetHeight
+  const canvas = slide.parentElement!
+  const screenPxPerPx = canvas.getBoundingClientRect().width / canvas.offsetWidth
+  const pageScale = slide.getBoundingClientRect().height / slide.offsetHeight / screenPxPerPx
   const body = slide.querySelector<HTMLElement>('.slidev-layout')!
-  const scale = body.getBoundingClientRect().height / body.offsetHeight / pageScale
+  const drawnScale = body.getBoundingClientRect().height / body.offsetHeight / screenPxPerPx
   const round = (px: number) => Math.round(10 * px) / 10
   const sizeOf = (selector: string) =>
-    [...body.querySelectorAll(selector)].map(each => round(scale * parseFloat(getComputedStyle(each).fontSize)))[0]
-  const picture = body.querySelector('img, .picture') ?? body.querySelector('.mermaid')?.shadowRoot?.firstElementChild
+    [...body.querySelectorAll(selector)].map(each => round(drawnScale * parseFloat(getComputedStyle(each).fontSize)))[0]
+  const diagram = body.querySelector('.mermaid')?.shadowRoot?.querySelector('svg')
+  const image = body.querySelector('img')
+  const imageBox = image?.getBoundingClientRect()
   return {
-    scale: Math.round(100 * scale) / 100,
-    title: Math.round(sizeOf('h1')),
+    scale: Math.round((100 * drawnScale) / pageScale) / 100,
+    title: Math.round(sizeOf('h1') / pageScale),
     text: sizeOf('li, td'),
     code: sizeOf('.slidev-code'),
-    picture: picture ? Math.round(picture.getBoundingClientRect().height / pageScale) : undefined,
+    smallText: sizeOf('.text-sm, [text-xs]'),
+    label: diagram
+      ? round((parseFloat(getComputedStyle(diagram).fontSize) * diagram.getScreenCTM()!.d) / screenPxPerPx)
+      : undefined,
+    image: image
+      ? Math.round(
+          Math.min(imageBox!.height, (imageBox!.width * image.naturalHeight) / image.naturalWidth) / screenPxPerPx,
+        )
+      : undefined,
   }
 }
 
@@ -129,23 +75,44 @@ const copiesOf = (page: Page, alias: string) => page.locator(`.slidev-page-${num
 
 /** @returns its sizes */
 async function expectFit(slide: Locator, alias: string) {
-  const { keepsSize = false, overflows = false, body } = SLIDES[alias]
-  const hasLargePicture = /salle|mermaid|Picture/.test(body)
+  const { keepsSize = false, warning, hasLargeImage = false, body } = SLIDES[alias]
   const state = async () => {
-    const { scale, title, text = 24, code = 20, picture = 0 } = await slide.evaluate(measure)
+    const { scale, title, text, code, smallText, label, image } = await slide.evaluate(measure)
+    const smallest = Math.min(...[text, code, smallText, label].filter(size => size !== undefined))
+    const leastImageHeight = Math.floor(552 * (hasLargeImage ? 2 / 5 : 1 / 5))
     return {
       keepsSize: scale === 1,
-      overflows: (await slide.evaluateAll(findOverflowingSlides))[0],
+      warning: describeFaults((await slide.evaluateAll(measureSlides))[0]),
       title,
-      isReadable: text >= 17.5 && code >= 12,
-      hasLargePicture: picture >= 552 / 5,
+      isLegible: keepsSize || warning !== undefined || smallest >= 12,
+      keepsImage: !body.includes('salle') || image! >= leastImageHeight,
     }
   }
-  await expect
-    .poll(state, { message: alias })
-    .toEqual({ keepsSize, overflows, title: 37, isReadable: true, hasLargePicture })
+  await expect.poll(state, { message: alias }).toEqual({
+    keepsSize,
+    warning: warning ? expect.stringMatching(warning) : null,
+    title: 37,
+    isLegible: true,
+    keepsImage: true,
+  })
   return slide.evaluate(measure)
 }
+
+/** Whether the stroke of a `v-mark` is drawn, and goes closely around its text. Runs in the browser. */
+function isCircled(slide: Element): boolean {
+  const stroke = slide.querySelector('.rough-annotation path')
+  if (!stroke || parseFloat(getComputedStyle(stroke).strokeDashoffset) !== 0) return false
+  const [circle, text] = [stroke, stroke.parentElement!.previousElementSibling!].map(each =>
+    each.getBoundingClientRect(),
+  )
+  const gaps = (['left', 'top', 'right', 'bottom'] as const).map(side => Math.abs(circle[side] - text[side]))
+  return Math.max(...gaps) < text.height * 0.75
+}
+
+/** The aliases of the slides that an output warns of. */
+const namedIn = (output: string) =>
+  [...output.matchAll(/la diapositive (\d+) (?:déborde|a un)/g)].map(([, no]) => ALIASES[Number(no) - 2]).sort()
+const FAULTY = ALIASES.filter(alias => SLIDES[alias].warning).sort()
 
 it('gives each slide one size, at every click, in both windows and on paper', async () => {
   const projector = await open('1?replay=0', { width: 1920, height: 1080 })
@@ -182,7 +149,7 @@ it('stops text and code at the sizes of stock Slidev', async () => {
 
 it('does not enlarge a small image', async () => {
   const page = await open('small-image?replay=0')
-  await expect.poll(async () => (await copiesOf(page, 'small-image').evaluate(measure)).picture).toBe(40)
+  await expect.poll(async () => (await copiesOf(page, 'small-image').evaluate(measure)).image).toBe(40)
 })
 
 it('lets a tall slide scroll at its full size on an upright phone', async () => {
@@ -191,9 +158,44 @@ it('lets a tall slide scroll at its full size on an upright phone', async () => 
   await expect.poll(() => copiesOf(page, 'list').evaluate(measure)).toMatchObject({ scale: 1, text: 17 })
 })
 
-it('names the slides that still overflow when it exports them', async () => {
+it('leaves a wide table at its size on an upright phone', async () => {
+  const page = await open('wide-table?replay', { width: 390, height: 664 })
+  await page.locator('[data-replay="portrait"] .slidev-page-active td').first().waitFor()
+  await expect.poll(() => copiesOf(page, 'wide-table').evaluate(measure)).toMatchObject({ scale: 1, text: 14 })
+})
+
+it.each(['long-sequence', 'diagram-without-room', 'photo-without-room'])(
+  'takes the text of %s to its floor before the picture goes lower',
+  async alias => {
+    const page = await open(`${alias}?replay=0`)
+    expect(await expectFit(copiesOf(page, alias), alias)).toMatchObject({ text: 17.6 })
+  },
+)
+
+it.each(['mark', 'shrunk-mark', 'zoomed-mark'])('circles the text of %s, on screen and on paper', async alias => {
+  for (const path of [`${alias}?replay=0&clicks=1`, `print?print=true&range=${numberOf(alias)}`]) {
+    const page = await open(path)
+    await expect.poll(() => copiesOf(page, alias).evaluate(isCircled), { message: path }).toBe(true)
+  }
+})
+
+it('gives a quotation slide one bar and large text', async () => {
+  const page = await open('quotation?replay=0')
+  const look = await page.locator('.slidev-page-active blockquote').evaluate(quotation => ({
+    bars: [quotation, quotation.parentElement!].filter(each => getComputedStyle(each).borderLeftWidth !== '0px').length,
+    size: parseFloat(getComputedStyle(quotation.firstElementChild!).fontSize),
+  }))
+  expect(look).toEqual({ bars: 1, size: 36 })
+})
+
+it('names the slides that are cut or illegible when it exports them', async () => {
   const { ok, output } = await runScript(root, ['export', '--format', 'pdf'])
   expect(ok, output).toBe(true)
-  const named = [...output.matchAll(/la diapositive (\d+) déborde/g)].map(([, no]) => Number(no))
-  expect(named).toEqual(ALIASES.filter(alias => SLIDES[alias].overflows).map(numberOf))
+  expect(namedIn(output)).toEqual(FAULTY)
+})
+
+it('names them at the end of a build that draws the previews', async () => {
+  const { ok, output } = await runScript(root, ['build', '--url', 'https://example.org/', '--out', 'site'])
+  expect(ok, output).toBe(true)
+  expect(namedIn(output.slice(output.indexOf('La présentation est construite')))).toEqual(FAULTY)
 })

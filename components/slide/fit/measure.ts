@@ -1,5 +1,8 @@
 /** Measures a slide's body as it is laid out, in pixels of the body, whatever scales it on screen. */
 
+/** Browsers round the sizes that they report. */
+export const TOLERANCE_PX = 2
+
 /** What gives up height to the text around it. */
 const PICTURES = '.run, .picture, .mermaid, .image-row, img, video, svg'
 /** Their box holds all their content. */
@@ -19,7 +22,7 @@ export function blocksOf(block: Block): Block[] {
   return [block, ...[...block.children].flatMap(child => blocksOf(child as Block))]
 }
 
-export const isPicture = (block: Block): boolean => block.matches(PICTURES)
+export const isPicture = (element: Element): boolean => element.matches(PICTURES)
 
 /**
  * How far the content goes past the bottom of its area, or of the slide in a layout that has none.
@@ -27,7 +30,7 @@ export const isPicture = (block: Block): boolean => block.matches(PICTURES)
  * @param blocks from `blocksOf`
  * @param scale that of the body
  */
-export function excessOf(blocks: Block[], page: HTMLElement, scale: number): number {
+export function excessHeightOf(blocks: Block[], page: HTMLElement, scale: number): number {
   const pageBox = page.getBoundingClientRect()
   const screenPxPerPx = (scale * pageBox.height) / page.offsetHeight
 
@@ -52,7 +55,46 @@ export function excessOf(blocks: Block[], page: HTMLElement, scale: number): num
   return Math.max(0, ...excesses)
 }
 
+/**
+ * How far a text, a table or a picture goes past the right of its container or of its area. An empty box loses nothing.
+ *
+ * @param scale that of the body
+ */
+export function excessWidthOf(block: Block, page: HTMLElement, scale: number): number {
+  const area = block.parentElement!.closest<HTMLElement>(AREAS)
+  if (!area || !(block instanceof HTMLElement)) return 0
+  const pageBox = page.getBoundingClientRect()
+  const screenPxPerPx = (scale * pageBox.width) / page.offsetWidth
+  const drawnRight = (contentRightOf(block) - pageBox.left) / screenPxPerPx
+  // As above, a block that a click will move in counts at its final place.
+  const laidOutRight = leftOf(block, page) + Math.max(block.offsetWidth, block.scrollWidth)
+
+  const rightOf = (element: HTMLElement) => leftOf(element, page) + element.offsetWidth
+  const areaLimit = rightOf(area) - parseFloat(getComputedStyle(area).paddingRight)
+  // A parent with `display: contents` has no box.
+  const parentLimit = block.parentElement!.offsetWidth > 0 ? rightOf(block.parentElement!) : Infinity
+  return Math.max(0, Math.min(drawnRight, laidOutRight) - Math.min(areaLimit, parentLimit))
+}
+
+/** On screen. A line that cannot wrap is wider than its block. */
+function contentRightOf(block: HTMLElement): number {
+  if (block.matches(`${PICTURES}, table`)) return block.getBoundingClientRect().right
+  const hasText = block.matches(WHOLE_BLOCKS) || hasOwnText(block)
+  if (!hasText || getComputedStyle(block).overflowX !== 'visible') return -Infinity
+  const range = document.createRange()
+  range.selectNodeContents(block)
+  return range.getBoundingClientRect().right
+}
+
+export const hasOwnText = ({ childNodes }: Element): boolean =>
+  [...childNodes].some(node => node instanceof Text && node.data.trim() !== '')
+
 function topOf(element: HTMLElement, page: HTMLElement): number {
   const parent = element.offsetParent as HTMLElement | null
   return element.offsetTop + (parent && parent !== page ? topOf(parent, page) : 0)
+}
+
+function leftOf(element: HTMLElement, page: HTMLElement): number {
+  const parent = element.offsetParent as HTMLElement | null
+  return element.offsetLeft + (parent && parent !== page ? leftOf(parent, page) : 0)
 }

@@ -1,16 +1,16 @@
 /**
- * The rule for a slide that is too tall. Its pictures give up height first, down to a fifth of the slide. Then its body
- * shrinks as a whole, and its title keeps its size. `styles/fit.css` applies the scale.
+ * The rule for a slide that is too tall or too wide. Its body shrinks as a whole, under a title that keeps its size,
+ * while its pictures keep their wanted size. Only then do they go lower. `styles/fit.css` applies the result.
  */
-import { blocksOf, excessOf, isPicture, type Block } from './measure.ts'
+import { blocksOf, excessHeightOf, excessWidthOf, isPicture, TOLERANCE_PX, type Block } from './measure.ts'
+import { holdPicture, isLargeEnough, measurePictures, releasePictures, type Picture } from './pictures.ts'
+import { holdSmallTexts, measureTexts, releaseTexts } from './small-text.ts'
+import { firstStepThat, stepsOf, type Step } from './steps.ts'
 
-/** From 1 down to 0.6, which gives code the 12 px of stock Slidev. With steps, every window finds the same scale. */
-const SCALES = Array.from({ length: 21 }, (_, step) => (50 - step) / 50)
-const MIN_PICTURE_SHARE = 1 / 5
-/** Browsers round the sizes that they report. */
-const TOLERANCE_PX = 2
 /** Between the bottom of the content and the footer. */
 const FOOTER_GAP_PX = 14
+/** Between the right of the content and the next column, or the edge of the slide. */
+const GUTTER_PX = 40
 
 /** The cover fits its own text. */
 const BODIES = ':is(.slide-start + :not(.slidev-slide-loading), .click-copy > *):not(.cover)'
@@ -21,55 +21,61 @@ export interface Fit {
   blocks: Block[]
 }
 
-/** @param mayShrink false if the speaker has chosen the slide's size */
-export function fitSlide(page: HTMLElement, { mayShrink }: { mayShrink: boolean }): Fit {
+/** @param pageScale what `zoom:` and `margins:` make of the slide before it shrinks */
+export function fitSlide(page: HTMLElement, pageScale: number): Fit {
   const bodies = [...page.querySelectorAll<HTMLElement>(BODIES)]
   const blocks = bodies.flatMap(blocksOf)
+  const pictureBlocks = blocks.filter(isPicture)
+  const steps = stepsOf(pageScale)
+  const [first, last] = [steps[0], steps.at(-1)!]
+  let pictures: Picture[] = []
+  let wideBlocks: Block[] = []
 
-  function applyScale(scale: number): void {
-    page.style.setProperty('--body-scale', String(scale))
-    for (const body of bodies) body.toggleAttribute('data-shrunk', scale < 1)
+  function apply(step: Step): void {
+    page.style.setProperty('--body-scale', String(step.scale))
+    page.style.setProperty('--text-floor', `${step.minTextPx / pageScale}px`)
+    for (const body of bodies) body.toggleAttribute('data-shrunk', step.scale < 1)
+    for (const picture of pictures) holdPicture(picture, step, page)
   }
 
-  function excessAt(scale: number): number {
-    applyScale(scale)
-    return excessOf(blocks, page, scale)
+  function excessAt(step: Step): { height: number; width: number } {
+    apply(step)
+    const widths = wideBlocks.map(block => excessWidthOf(block, page, step.scale))
+    return { height: excessHeightOf(blocks, page, step.scale), width: Math.max(0, ...widths) }
   }
 
-  const pictures = blocks.filter(isPicture)
-  for (const { style } of pictures) style.removeProperty('--min-picture-height')
-  applyScale(1)
-  keepHeights(pictures, Math.ceil(page.offsetHeight * MIN_PICTURE_SHARE))
+  function fits(step: Step): boolean {
+    const { height, width } = excessAt(step)
+    return Math.max(height, width) <= TOLERANCE_PX
+  }
 
-  const scale = mayShrink ? largestScale(candidate => excessAt(candidate) <= TOLERANCE_PX) : 1
+  function shrink(): Step {
+    const texts = bodies.flatMap(measureTexts)
+    const widthsBefore = wideBlocks.map(block => excessWidthOf(block, page, 1))
+    apply(last)
+    holdSmallTexts(texts, last.scale * pageScale)
+    // A block that is offset, or that has a box of its own too small for it, sticks out at any scale.
+    wideBlocks = wideBlocks.filter(
+      (block, i) => excessWidthOf(block, page, last.scale) < widthsBefore[i] - TOLERANCE_PX,
+    )
+    return firstStepThat(fits, steps)
+  }
+
+  releasePictures(pictureBlocks)
+  releaseTexts(page)
+  apply(first)
+  page.removeAttribute('data-cut')
+  // An upright phone lets the slide scroll instead.
+  if (getComputedStyle(page).position === 'static') return { scale: 1, blocks }
+
+  wideBlocks = blocks.filter(block => excessWidthOf(block, page, 1) > TOLERANCE_PX)
+  const needsNothing = fits(first) && pictureBlocks.every(block => isLargeEnough(block, page, pageScale))
+  if (needsNothing) return { scale: 1, blocks }
+
+  pictures = measurePictures(pictureBlocks, page, pageScale)
+  const step = fits(first) ? first : shrink()
+  const { height, width } = excessAt(step)
   // Read by `core/paper/overflow.ts`.
-  page.toggleAttribute('data-too-tall', excessAt(scale) * scale > FOOTER_GAP_PX)
-  return { scale, blocks }
-}
-
-/** Gives some height back to the pictures that the text has made too short. A small one, like a logo, stays small. */
-function keepHeights(pictures: Block[], minHeight: number): void {
-  const short = pictures.filter(({ clientHeight }) => clientHeight < minHeight)
-  const heights = short.map(({ clientHeight }) => clientHeight)
-  for (const picture of short) picture.toggleAttribute('data-own-height', true)
-  const ownHeights = short.map(({ clientHeight }) => clientHeight)
-  for (const [index, picture] of short.entries()) {
-    picture.toggleAttribute('data-own-height', false)
-    const hasGivenUpHeight = ownHeights[index] > heights[index] + TOLERANCE_PX
-    if (!hasGivenUpHeight) continue
-    picture.style.setProperty('--min-picture-height', `min(${ownHeights[index]}px, ${minHeight}px / var(--body-scale))`)
-  }
-}
-
-/** The smallest scale if none fits. */
-function largestScale(fits: (scale: number) => boolean): number {
-  if (fits(1)) return 1
-  let tooLarge = 0
-  let smallEnough = SCALES.length - 1
-  while (smallEnough - tooLarge > 1) {
-    const middle = Math.floor((tooLarge + smallEnough) / 2)
-    if (fits(SCALES[middle])) smallEnough = middle
-    else tooLarge = middle
-  }
-  return SCALES[smallEnough]
+  page.toggleAttribute('data-cut', height * step.scale > FOOTER_GAP_PX || width * step.scale > GUTTER_PX)
+  return { scale: step.scale, blocks }
 }

@@ -3,6 +3,7 @@ import { computed, onBeforeUnmount, onMounted, shallowRef, type ComputedRef } fr
 import { useCurrentElement, useEventListener, useResizeObserver } from '@vueuse/core'
 import type { Frontmatter } from '../../../core/frontmatter.ts'
 import { fitOf } from '../../../core/theme/margins.ts'
+import { FITTED_EVENT } from './marks.ts'
 import type { Block } from './measure.ts'
 import { fitSlide } from './shrink.ts'
 
@@ -13,6 +14,7 @@ import { fitSlide } from './shrink.ts'
  */
 export function useSlideScale(frontmatter: () => Frontmatter): ComputedRef<number> {
   const root = useCurrentElement<HTMLElement>()
+  const pageScale = computed(() => Number(frontmatter().zoom ?? 1) * fitOf(frontmatter().margins))
   const bodyScale = shallowRef(1)
 
   onMounted(() => {
@@ -30,8 +32,9 @@ export function useSlideScale(frontmatter: () => Frontmatter): ComputedRef<numbe
     function fit(): void {
       const isShown = page.offsetHeight > 0
       if (!isShown) return
-      const { scale, blocks } = fitSlide(page, { mayShrink: frontmatter().zoom === undefined })
+      const { scale, blocks } = fitSlide(page, pageScale.value)
       bodyScale.value = scale
+      page.dispatchEvent(new Event(FITTED_EVENT))
       for (const block of blocks.filter(each => !observed.has(each))) {
         observed.add(block)
         resizes.observe(block)
@@ -51,5 +54,5 @@ export function useSlideScale(frontmatter: () => Frontmatter): ComputedRef<numbe
     })
   })
 
-  return computed(() => Number(frontmatter().zoom ?? 1) * fitOf(frontmatter().margins) * bodyScale.value)
+  return computed(() => pageScale.value * bodyScale.value)
 }

@@ -1,9 +1,10 @@
 /** Opens a printable route of the built deck and checks that its sheets, one per exported page, are fully rendered. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser, Page } from 'playwright-chromium'
-import { findOverflowingSlides, OVERFLOW_ADVICE } from '../../../core/paper/overflow.ts'
-import { formatProblem, type SourceSlide } from '../../deck/deck.ts'
+import { measureSlides } from '../../../core/paper/overflow.ts'
+import type { SourceSlide } from '../../deck/deck.ts'
 import type { SiteUrls } from './paper-links.ts'
+import { noteFaults } from './slide-warnings.ts'
 import { replaceVideos } from './videos.ts'
 
 export interface SheetSource {
@@ -21,7 +22,7 @@ export interface SheetSource {
   prepare?: (page: Page) => Promise<void>
   /** Device pixel ratio, for screenshots. */
   scale?: number
-  /** The deck's, so that an error can name a file and a line. With them, a slide that overflows gets a warning. */
+  /** The deck's, so that an error can name a file and a line. With them, a cut or illegible slide is noted. */
   slides?: readonly Pick<SourceSlide, 'file' | 'line'>[]
   /** Without it, a PDF has no link to the site's files. */
   site?: SiteUrls
@@ -82,14 +83,17 @@ export async function withSheets<T>(
       console.warn(
         `warning: ${describePage(sheets, index)} has a video that this browser cannot read: give it a “poster” image.`,
       )
-  throwOnFaults(await page.locator(source.sheetSelector).evaluateAll(findFaults), sheets)
+  const faults = await page.locator(source.sheetSelector).evaluateAll(findFaults)
+  // This comes first, since a build goes on without an image of another site.
+  if (source.slides && sheets[0].slide !== undefined) {
+    await page.evaluate(waitForLayout)
+    const drawnSlides = await page.locator(source.sheetSelector).evaluateAll(measureSlides)
+    for (const [index, drawn] of drawnSlides.entries()) noteFaults(sheets[index], drawn)
+  }
+  throwOnFaults(faults, sheets)
   if (source.style) await page.addStyleTag({ content: source.style })
   await source.prepare?.(page)
   await page.evaluate(waitForLayout)
-  if (source.slides && sheets[0].slide !== undefined) {
-    const overflows = await page.locator(source.sheetSelector).evaluateAll(findOverflowingSlides)
-    for (const sheet of sheets.filter((_, i) => overflows[i])) warnOfOverflow(sheet)
-  }
   return await use(page, sheets)
 }
 
@@ -111,16 +115,6 @@ function throwOnFaults(faults: readonly Faults[], sheets: readonly Sheet[]): voi
   const messages = [...new Set(texts.flat())].map(text => `${describePage(sheets, firstPageWith(text))} ${text}`)
   const brokenImages = faults.flatMap(({ broken }, index) => broken.map(url => ({ url, slide: sheets[index].slide })))
   if (messages.length > 0) throw new FaultySheetsError(messages.join('\n'), brokenImages)
-}
-
-/** Each click and each format would report the same slide. */
-const reportedOverflows = new Set<string>()
-
-function warnOfOverflow({ slide, source }: Sheet): void {
-  if (!source) return
-  const warning = formatProblem({ ...source, message: `la diapositive ${slide} déborde : ${OVERFLOW_ADVICE}` })
-  if (!reportedOverflows.has(warning)) console.warn(`attention : ${warning}`)
-  reportedOverflows.add(warning)
 }
 
 async function waitForSheets(page: Page, { sheetSelector, readySelector, slides }: SheetSource): Promise<Sheet[]> {

@@ -15,6 +15,11 @@ export const appearancePatches = (): Plugin[] => [
     ['(injectionSlideZoom, zoom)', `(injectionSlideZoom, useSlideScale(() => ${FRONTMATTER}))`],
     [/(?='user-select':)/, `...marginVariables(${FRONTMATTER}.margins),`],
   ]),
+  // A mark would stay where its text was before the slide shrank.
+  ...replaceEach('mark-follows-fit', /@slidev\/client\/modules\/v-mark\.ts$/, [
+    [/^/, `import { followFit } from '/components/slide/fit/marks.ts';`],
+    [/const annotation = annotate\(.*/, '$&;followFit(el, annotation);'],
+  ]),
   // For `SLIDE_CONTENT_SELECTOR`. Without `loading-at-once`, it would match the footer while a slide loads.
   replaceCode(
     'slide-start',

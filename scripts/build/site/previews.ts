@@ -47,7 +47,7 @@ export async function addPreviews(folder: string, report: BuildReport): Promise<
 }
 
 async function drawPreviews(browser: Browser, url: string, folder: string, slides: SourceSlide[]): Promise<void> {
-  const source = { ...SLIDE_SHEETS, url: `${url}${PRINT_FOLDER}?print=true&every-slide` }
+  const source = { ...SLIDE_SHEETS, url: `${url}${PRINT_FOLDER}?print=true&every-slide`, slides }
   await withSheets(browser, source, async page => {
     let index = 0
     for await (const image of captureSheets(page, source.sheetSelector, 'jpeg'))
