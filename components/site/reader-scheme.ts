@@ -19,3 +19,11 @@ export function followReaderScheme(): void {
     document.documentElement.classList.toggle(READER_DARK_CLASS, isDarkForReader.value)
   })
 }
+
+/** Whether the page already has this scheme. If so, it gets Slidev's `light` class, which prerendering leaves out. */
+export function keepsScheme(isDark: boolean): boolean {
+  const { classList } = document.documentElement
+  if (classList.contains('dark') !== isDark) return false
+  classList.toggle('light', !isDark)
+  return true
+}

@@ -22,13 +22,10 @@ export const loadingPatches = (mode: string): Plugin[] => [
 /** As it starts, Slidev has the browser restyle a prerendered page three times, which holds up a phone. */
 const keepStylesAtStart = (): Plugin[] => [
   // It adds then removes a rule against transitions, even if the colour scheme is already the right one.
-  replaceCode(
-    'same-scheme',
-    /@slidev\/client\/logic\/dark\.ts$/,
-    /(?=const style = )/,
-    `const { classList } = document.documentElement;
-      if (classList.contains('dark') === v) return void classList.toggle('light', !v);`,
-  ),
+  ...replaceEach('same-scheme', /@slidev\/client\/logic\/dark\.ts$/, [
+    [/^/, `import { keepsScheme } from '/components/site/reader-scheme.ts';`],
+    [/(?=const style = )/, 'if (keepsScheme(v)) return;'],
+  ]),
   // It sets `--vh` for browsers without `dvh`, which the deck does not support.
   replaceCode('no-vh', /@slidev\/client\/setup\/main\.ts$/, /setMaxHeight\(\)\s+window\.addEventListener.*/, ''),
 ]
