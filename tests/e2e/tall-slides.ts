@@ -89,7 +89,7 @@ export const SLIDES: Record<string, Slide> = {
   'full-bleed': { body: `<div class="-mx-10 text-right">Une phrase.</div>`, keepsSize: true },
   'mark': { body: `${bullets(2)}\n\n${MARK}`, keepsSize: true, clicks: 1 },
   'shrunk-mark': { body: `${bullets(10)}\n\n${MARK}`, clicks: 1 },
-  'zoomed-mark': { body: `${bullets(12)}\n\n${MARK.replace('red', 'red="true"')}`, header: 'zoom: 0.9' },
+  'zoomed-mark': { body: `${bullets(12)}\n\n${MARK}`, header: 'zoom: 0.9', clicks: 1 },
   'quotation': { body: '> Une citation.', header: 'layout: quote', keepsSize: true },
   'scrolling': { body: fence(lines(40), `{*}{maxHeight: '300px'}`), keepsSize: true },
   'placed-by-hand': { body: `${TEXT}<p class="absolute bottom-0 left-100">En bas</p>`, keepsSize: true },
