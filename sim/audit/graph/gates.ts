@@ -3,6 +3,7 @@ import type { Gate } from '../input/dump.ts'
 import { unknownFieldsOf } from '../input/known-fields.ts'
 import { hasAllEndpoints } from '../input/locator.ts'
 import { groupBy } from '../model/group-by.ts'
+import type { Restriction } from '../model/restriction.ts'
 import type { Link } from '../model/types.ts'
 import { createCandidateFinder } from './absent-services.ts'
 import { endpointsOf } from './routes.ts'
@@ -55,5 +56,7 @@ export function findGates(inventory: Inventory, entries: ReadonlyMap<number, rea
       positionsOf(key).includes(position) ? unknownFieldsOf(dump, 'Service', key) : [],
     ),
   ]
-  return { gates: new Map([...byPosition].map(([i, own]) => [i, linksOf(i, own)])), unknownFieldsAt }
+  const restrictionsAt = (position: number) =>
+    unknownFieldsAt(position).map((field): Restriction => ({ kind: 'unknown-field', sources: [field] }))
+  return { gates: new Map([...byPosition].map(([i, own]) => [i, linksOf(i, own)])), restrictionsAt }
 }

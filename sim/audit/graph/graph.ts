@@ -2,18 +2,18 @@
 import { CONTROLLER_NAME, PROXY_NAME } from '../guesses/names.ts'
 import type { Dump } from '../input/dump.ts'
 import { hasAllEndpoints } from '../input/locator.ts'
-import type { Restriction } from '../model/restriction.ts'
-import type { ClusterNode, Link } from '../model/types.ts'
+import type { ClusterNode } from '../model/types.ts'
 import { restartsEmpty } from '../products/databases.ts'
 import { anyTrait, COMPONENT } from '../products/products.ts'
 import { API_CLIENTS, isDataStore, matches, mayBePublished, mayHoldData, roleOf } from '../products/traits.ts'
 import { hasSetting } from '../workloads/owners.ts'
+import { createAddressFinder } from './addresses.ts'
 import { findPlugins, findPooledReplicas } from './cloudnative-pg.ts'
 import { findGates } from './gates.ts'
 import { findApplications } from './installations.ts'
 import { findOperators, findSelections, indexLeaders } from './leaders.ts'
 import { findLinks } from './links.ts'
-import { findAnnouncers, findEntryNodes, findNodeLinks, findPodNetworkLinks, type Announcer } from './network.ts'
+import { findEntryNodes, findNodeLinks, findPodNetworkLinks } from './network.ts'
 import {
   findAbsentResource,
   gatherProductSettings,
@@ -37,11 +37,11 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
   const selections = findSelections(inventory)
   const leaders = indexLeaders(selections)
   const { entries, possibleEntries, unseenEntries, withLostPods, withUnseenRoutes } = findEntries(inventory)
-  const { gates, unknownFieldsAt } = findGates(inventory, entries)
+  const { gates, restrictionsAt } = findGates(inventory, entries)
   const { links, startLinks, services, mayLackService, hasUnseenTarget } = findLinks(inventory, selections, entries)
   const driverLinks = findDriverLinks(inventory)
   const networkLinks = findPodNetworkLinks(inventory, links)
-  const announcers = findAnnouncers(inventory)
+  const findAddresses = createAddressFinder(inventory, entries)
   const entryNodes = findEntryNodes(inventory)
   const exposed = new Set([...inventory.exposed, ...links.flat().flatMap(link => link.backends)])
   const called = new Set(links.flat().flatMap(link => (link.isCertain ? link.backends : [])))
@@ -55,7 +55,7 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
     const mayServe = exposed.has(i) || mayLackService.has(i) || each.controller?.spec.serviceName !== undefined
     const calls = [...settings.flatMap(source => source.services), ...(gates.get(i) ?? [])]
     const onNodes = findNodeLinks(inventory, each)
-    const ownAnnouncers = listAnnouncers(i, entries.get(i) ?? [], announcers)
+    const addresses = findAddresses(i)
     const workload = {
       ...own,
       pods: own.pods.map(pod => ({ ...pod, ...leaders.get(`${namespace}/${pod.name}`) })),
@@ -83,11 +83,11 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
       entries: entries.get(i),
       gates: [
         ...(gates.get(i) ?? []),
-        ...ownAnnouncers,
+        ...addresses.announcers,
         ...(entries.has(i) ? [] : (possibleEntries.get(i) ?? [])),
         ...(mayHaveUnseenRoute ? unseenEntries : []),
       ],
-      restrictions: listRestrictions(ownAnnouncers, unknownFieldsAt(i)),
+      restrictions: [...addresses.restrictions, ...restrictionsAt(i)],
       lacksConfigMaps: hasSetting(each, 'lacksConfigMaps'),
       absentResource: findAbsentResource(dump, each),
       isUnexposed,
@@ -108,23 +108,6 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
     operators: each.workload.pods.some(pod => pod.isLeader) ? findOperators(each, related) : undefined,
   }))
   return { workloads, services, webhooks: findWebhooks(inventory) }
-}
-
-/** What announces a workload's own address, or those of its proxies. With another way in, that is only a doubt. */
-function listAnnouncers(position: number, entries: readonly Link[], announcers: ReadonlyMap<number, Announcer[]>) {
-  const ofProxies = entries.map(({ backends }) => backends.flatMap(i => announcers.get(i) ?? []))
-  const links = [...new Set([...(announcers.get(position) ?? []), ...ofProxies.flat()])]
-  const isOnlyWay = entries.every((entry, i) => entry.isCertain && ofProxies[i].length > 0)
-  return links.map(link => ({ ...link, isCertain: link.isCertain && isOnlyWay }))
-}
-
-/** If a workload has several addresses, its clients may use another one. */
-function listRestrictions(announcers: readonly Announcer[], unknownFields: readonly string[]): Restriction[] {
-  const isOnlyWay = announcers.length === 1 && announcers[0].isCertain
-  const restrictions = announcers
-    .flatMap(each => each.restrictions)
-    .map(each => (each.kind === 'announcement' && !isOnlyWay ? { ...each, isCertain: false } : each))
-  return unknownFields.length > 0 ? [...restrictions, { kind: 'unknown-field', sources: unknownFields }] : restrictions
 }
 
 /** Gives each workload its application and its role, on which links depend. */

@@ -1,5 +1,4 @@
 /** Finds the links of the network: to what announces an address, connects a new pod, or listens on a node. */
-import type { ObjectOf } from '../input/objects.ts'
 import { groupBy } from '../model/group-by.ts'
 import type { Restriction } from '../model/restriction.ts'
 import type { Link, Workload } from '../model/types.ts'
@@ -13,14 +12,14 @@ import type { ImportedWorkload, Inventory } from './services.ts'
 /** Those of the labels of ServiceLB's pods. RKE2 runs the same code under its own name. */
 const SERVICE_LB_PREFIXES = ['svccontroller.k3s.cattle.io', 'svccontroller.rke2.cattle.io']
 
-/** What announces one address. */
-export interface Announcer extends Link {
+interface Announcement {
+  readonly announcer: Link
   readonly restrictions: readonly Restriction[]
 }
 
-/** By position, what announces each address by which a workload is reached from outside. */
-export function findAnnouncers(inventory: Inventory): Map<number, Announcer[]> {
-  const { dump, backends, workloads, where } = inventory
+/** Returns a function that finds what announces the address of a Service, by `namespace/name`. */
+export function createAnnouncerFinder(inventory: Inventory) {
+  const { dump, workloads, where } = inventory
   const installed = ANNOUNCERS.map(each => ({ ...each, pods: where(({ traits }) => matches(each.of, traits)) })).filter(
     ({ pods }) => pods.length > 0,
   )
@@ -30,22 +29,17 @@ export function findAnnouncers(inventory: Inventory): Map<number, Announcer[]> {
   )
   const nodesByIp = indexNodesByIp(dump)
 
-  function announcerOf(key: string, { spec, status }: ObjectOf<'Service'>): Announcer | undefined {
+  return (key: string): Announcement | undefined => {
+    const { spec, status } = dump.Service.get(key)!
+    if (spec.type !== 'LoadBalancer') return undefined
     const shared = installed.find(({ name }) => !spec.loadBalancerClass || spec.loadBalancerClass.includes(name))
     // ServiceLB still runs its pods beside another load balancer, but only it gives out the addresses of nodes.
     const isServedByOther = shared && !shared.hasOtherUse && !status.addresses.some(ip => nodesByIp.has(ip))
     if (serviceLbPods.has(key) && !isServedByOther) return toServiceLb(inventory, key, serviceLbPods.get(key)!)
     if (shared === undefined) return undefined
     const restrictions = shared.name === 'metallb' ? findRestrictions(inventory, key, shared.pods) : []
-    return { backends: shared.pods, restrictions, isCertain: !shared.hasOtherUse, isNetwork: true }
+    return { announcer: { backends: shared.pods, isCertain: !shared.hasOtherUse, isNetwork: true }, restrictions }
   }
-
-  const links = new Map<number, Announcer[]>()
-  for (const [key, service] of dump.Service) {
-    const link = service.spec.type === 'LoadBalancer' && announcerOf(key, service)
-    if (link) for (const i of backends.get(key)!) links.set(i, [...(links.get(i) ?? []), link])
-  }
-  return links
 }
 
 /** ServiceLB runs one DaemonSet for each Service, whose addresses are those of its nodes (k3s, `servicelb.go`). */
@@ -54,11 +48,11 @@ function serviceOfServiceLb({ namespace, traits }: Workload): string | undefined
   return prefix && `${traits[`${prefix}/svcnamespace`] ?? namespace}/${traits[`${prefix}/svcname`]}`
 }
 
-function toServiceLb(inventory: Inventory, key: string, positions: readonly number[]): Announcer {
+function toServiceLb(inventory: Inventory, key: string, positions: readonly number[]): Announcement {
   const sources = positions.map(i => `DaemonSet ${qualifiedName(inventory.workloads[i])}`)
   const options = { sources, isCertain: true, localNodes: findLocalNodes(inventory, key) }
   const restrictions = restrictTo(nodesOf(inventory, positions), options)
-  return { backends: positions, restrictions, isCertain: true, isNetwork: true }
+  return { announcer: { backends: positions, isCertain: true, isNetwork: true }, restrictions }
 }
 
 /** By position. A new pod gets no network from an agent that has stopped, unless it uses that of its node. */
