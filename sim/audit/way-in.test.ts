@@ -274,18 +274,20 @@ describe("k3s's ServiceLB", () => {
     const spec = nodes === 'a' ? PINNED_TO_A : {}
     return createWorkload('DaemonSet', `svclb-${name}`, [...nodes], spec, { namespace: 'kube-system', labels })
   }
-  function proxy(nodes = 'abc', spec = {}, ip = '192.0.2.1') {
+  function proxy(nodes = 'abc', spec = {}, addresses = ['192.0.2.1']) {
     const objects = served('traefik', nodes, {}, 'traefik', { type: 'LoadBalancer', ...spec })
-    return objects.with(-1, extend(objects.at(-1)!, 'status', { loadBalancer: { ingress: [{ ip }] } }))
+    const status = { loadBalancer: { ingress: addresses.map(ip => ({ ip })) } }
+    return objects.with(-1, extend(objects.at(-1)!, 'status', status))
   }
+  const onTwoSites = proxy('abc', {}, ['192.0.2.1', '192.0.2.2'])
   const kubeVip = createWorkload('DaemonSet', 'kube-vip', [...'abc'], { containers: [{ image: 'kube-vip' }] })
   const lineWith = (...objects: Objects) => lineOnThreeSites('web', served('web', 'abc'), ingress(), ...objects)
 
   it.each<[string, string, Objects]>([
     ['on the lost site', 'down', [proxy(), serviceLb('a')]],
     ['on the lost site, in RKE2', 'down', [proxy(), serviceLb('a', 'traefik', 'rke2')]],
-    ['on two sites', 'serving', [proxy(), serviceLb('ab')]],
-    ['on the lost site for another Service', 'serving', [proxy(), serviceLb('abc'), serviceLb('a', 'other')]],
+    ['on two sites', 'serving', [onTwoSites, serviceLb('ab')]],
+    ['on the lost site for another Service', 'serving', [onTwoSites, serviceLb('ab'), serviceLb('a', 'other')]],
     ['elsewhere for another Service', 'down', [proxy(), serviceLb('a'), serviceLb('abc', 'other')]],
     [
       'away from the pods, with the policy Local',
@@ -296,7 +298,7 @@ describe("k3s's ServiceLB", () => {
     [
       'beside MetalLB, which gave the address',
       'serving',
-      [proxy('abc', {}, '198.51.100.1'), serviceLb('a'), speakers()],
+      [proxy('abc', {}, ['198.51.100.1']), serviceLb('a'), speakers()],
     ],
   ])('%s gives "%s"', (_, outcome, objects) => expect(lineWith(...objects).outcome).toBe(outcome))
 })

@@ -44,7 +44,7 @@ export interface LossFacts {
   readonly movesPinnedVolume: boolean
   /** The DNS is interrupted, and the dump does not show whether it needs it. */
   readonly mayLoseDns: boolean
-  /** An ingress is interrupted, whose unseen routes may lead to it. */
+  /** An ingress whose unseen routes may lead to it loses its pods or its address. */
   readonly mayLoseIngress: boolean
   /** A webhook that may have to admit its new pods is interrupted. */
   readonly mayLoseWebhook: boolean
@@ -107,7 +107,7 @@ export interface WorkloadFacts extends LossFacts {
   readonly risks: readonly Risk[]
 }
 
-/** The shared services that are left without a pod, for a while or for good. */
+/** The shared services that are left without a pod, or without an address, for a while or for good. */
 export interface Interruptions {
   readonly lostDns: readonly Workload[]
   readonly lostIngresses: readonly Workload[]

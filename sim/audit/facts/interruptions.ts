@@ -1,9 +1,11 @@
 /** Follows what workloads depend on during the loss of a site: controllers, webhooks, DNS and ingress. */
+import { union } from 'es-toolkit/array'
 import type { Cause } from '../model/codes.ts'
 import { groupBy } from '../model/group-by.ts'
 import { losesControllers } from '../model/infrastructure.ts'
+import { isMet, threatensAddress } from '../model/restriction.ts'
 import { nodeNamesOn } from '../model/sites.ts'
-import type { Role, Setup, Webhook, Workload } from '../model/types.ts'
+import type { Link, Role, Setup, Webhook, Workload } from '../model/types.ts'
 import { applicationKeyOf } from '../products/traits.ts'
 import { simulateLoss, startSimulation } from '../simulation/site-loss.ts'
 
@@ -51,4 +53,16 @@ export function findInterrupted(workloads: readonly Workload[], role: Role, lost
     role === 'dns' ? `${each.namespace}/${each.kind}` : applicationKeyOf(each),
   )
   return [...groups.values()].filter(peers => peers.every(peer => losesAllPods(peer, lostNodes))).flat()
+}
+
+/** Requests from outside no longer reach an ingress that loses its pods, nor one that loses its address. */
+export function findLostIngresses(workloads: readonly Workload[], lostNodes: ReadonlySet<string>): Workload[] {
+  const losesAnnouncers = ({ isNetwork, backends }: Link) => {
+    const running = backends.map(i => workloads[i]).filter(({ pods }) => pods.length > 0)
+    return isNetwork && running.length > 0 && running.every(each => losesAllPods(each, lostNodes))
+  }
+  const losesAddress = ({ restrictions = [], gates = [] }: Workload) =>
+    gates.some(losesAnnouncers) || restrictions.some(each => threatensAddress(each) && isMet(each, lostNodes))
+  const ingresses = workloads.filter(({ role, pods }) => role === 'ingress' && pods.length > 0)
+  return union(findInterrupted(workloads, 'ingress', lostNodes), ingresses.filter(losesAddress))
 }

@@ -8,7 +8,7 @@ import { mayBePublished, needsDns, productOf } from '../products/traits.ts'
 import type { SimulationResult } from '../simulation/diagnosis.ts'
 import type { Loss } from '../simulation/site-loss.ts'
 import type { ClusterFacts, LossFacts, SiteLoss } from './facts.ts'
-import { findInterrupted, findInterruptedWebhooks } from './interruptions.ts'
+import { findInterrupted, findInterruptedWebhooks, findLostIngresses } from './interruptions.ts'
 import { hasLeadingRole, hasSeveralPrimaries, mayLoseOtherMembers } from './tolerance.ts'
 import { createVolumeAssessor } from './volumes.ts'
 
@@ -23,9 +23,8 @@ export function findLossFacts(setup: Setup, { site, api, blocked, results }: Sim
   const [lostNodes, siteByNode] = [nodeNamesOn(setup, site), indexSites(setup)]
   const failover = failoverOf(setup, site)
   const assessVolume = createVolumeAssessor(setup, site)
-  const [lostDns, lostIngresses] = (['dns', 'ingress'] as const).map(role =>
-    findInterrupted(workloads, role, lostNodes),
-  )
+  const lostDns = findInterrupted(workloads, 'dns', lostNodes)
+  const lostIngresses = findLostIngresses(workloads, lostNodes)
   // Without an API, no pod is created for a webhook to refuse.
   const webhooks = api === 'down' ? [] : findInterruptedWebhooks(setup, site)
   const webhookTargets = new Set(webhooks.flatMap(webhook => webhook.possibleTargets))

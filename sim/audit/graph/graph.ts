@@ -13,7 +13,7 @@ import { findGates } from './gates.ts'
 import { findApplications } from './installations.ts'
 import { findOperators, findSelections, indexLeaders } from './leaders.ts'
 import { findLinks } from './links.ts'
-import { findEntryNodes, findNodeLinks, findPodNetworkLinks } from './network.ts'
+import { findNodeLinks, findPodNetworkLinks } from './network.ts'
 import {
   findAbsentResource,
   gatherProductSettings,
@@ -42,7 +42,6 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
   const driverLinks = findDriverLinks(inventory)
   const networkLinks = findPodNetworkLinks(inventory, links)
   const findAddresses = createAddressFinder(inventory, entries)
-  const entryNodes = findEntryNodes(inventory)
   const exposed = new Set([...inventory.exposed, ...links.flat().flatMap(link => link.backends)])
   const called = new Set(links.flat().flatMap(link => (link.isCertain ? link.backends : [])))
   const linked = new Set([...links, ...gates.values()].flat().flatMap(link => link.backends))
@@ -55,7 +54,11 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
     const mayServe = exposed.has(i) || mayLackService.has(i) || each.controller?.spec.serviceName !== undefined
     const calls = [...settings.flatMap(source => source.services), ...(gates.get(i) ?? [])]
     const onNodes = findNodeLinks(inventory, each)
-    const addresses = findAddresses(i)
+    const possibleProxies = [
+      ...(entries.has(i) ? [] : (possibleEntries.get(i) ?? [])),
+      ...(mayHaveUnseenRoute ? unseenEntries : []),
+    ]
+    const addresses = findAddresses(i, possibleProxies)
     const workload = {
       ...own,
       pods: own.pods.map(pod => ({ ...pod, ...leaders.get(`${namespace}/${pod.name}`) })),
@@ -78,15 +81,10 @@ export function relateWorkloads(dump: Dump, imported: readonly ImportedWorkload[
         ...links[i],
         ...onNodes.links.filter(link => !link.backends.includes(i)),
       ],
-      calledNodes: [...onNodes.calledNodes, ...entryNodes[i]],
+      calledNodes: onNodes.calledNodes,
       startLinks: [...startLinks[i], ...driverLinks[i], ...networkLinks[i]],
       entries: entries.get(i),
-      gates: [
-        ...(gates.get(i) ?? []),
-        ...addresses.announcers,
-        ...(entries.has(i) ? [] : (possibleEntries.get(i) ?? [])),
-        ...(mayHaveUnseenRoute ? unseenEntries : []),
-      ],
+      gates: [...(gates.get(i) ?? []), ...addresses.announcers, ...possibleProxies],
       restrictions: [...addresses.restrictions, ...restrictionsAt(i)],
       lacksConfigMaps: hasSetting(each, 'lacksConfigMaps'),
       absentResource: findAbsentResource(dump, each),

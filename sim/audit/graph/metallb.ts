@@ -8,11 +8,11 @@ import type { Dump } from '../input/dump.ts'
 import { unknownFieldsOf } from '../input/known-fields.ts'
 import { POOL_ANNOTATIONS } from '../input/network-objects.ts'
 import type { ObjectOf } from '../input/objects.ts'
-import type { Restriction } from '../model/restriction.ts'
+import { announcedBy, type Restriction } from '../model/restriction.ts'
 import { qualifiedName } from '../model/workload-id.ts'
 import { hasSetting } from '../workloads/owners.ts'
-import { findLocalNodes, nodesOf, restrictTo } from './announcing-nodes.ts'
-import type { Inventory } from './services.ts'
+import { findLocalPolicy, keepAnswering, restrictToLocalPods, type LocalPolicy } from './local-policy.ts'
+import { nodesOf, type Inventory } from './services.ts'
 
 const EXCLUSION_LABEL = 'node.kubernetes.io/exclude-from-external-load-balancers'
 
@@ -35,8 +35,7 @@ interface Advertisement {
 interface Context {
   readonly speakerNodes: readonly string[]
   readonly excludedNodes: ReadonlySet<string>
-  /** See `findLocalNodes`. */
-  readonly localNodes?: readonly string[]
+  readonly localPolicy?: LocalPolicy
   readonly advertisements: readonly Advertisement[]
 }
 
@@ -45,11 +44,10 @@ export function findRestrictions(inventory: Inventory, key: string, speakers: re
   const { dump, imported, workloads } = inventory
   const speakerNodes = nodesOf(inventory, speakers)
   const advertisements = listAdvertisements(dump, dump.Service.get(key)!, speakerNodes)
-  if (advertisements.length === 0)
-    return [{ kind: 'announcement', nodes: [], sources: [`Service ${key}`], isCertain: false }]
+  if (advertisements.length === 0) return [announcedBy([], [`Service ${key}`])]
   const ignoresLabel = speakers.every(i => hasSetting(imported[i], 'ignoresExclusionLabel'))
   const excludedNodes = new Set(speakerNodes.filter(node => !ignoresLabel && EXCLUSION_LABEL in labelsOf(dump, node)))
-  const context = { speakerNodes, excludedNodes, localNodes: findLocalNodes(inventory, key), advertisements }
+  const context = { speakerNodes, excludedNodes, localPolicy: findLocalPolicy(inventory, key), advertisements }
   const withoutMemberlist = speakers.filter(i => hasSetting(imported[i], 'lacksMemberlist'))
   return [
     ...restrictByAdvertisements(context),
@@ -73,37 +71,34 @@ function restrictByAdvertisements(context: Context): Restriction[] {
 }
 
 function restrictByNodes(context: Context, applied: readonly Advertisement[], { isCertain }: { isCertain: boolean }) {
-  const { speakerNodes, excludedNodes, localNodes, advertisements } = context
+  const { speakerNodes, excludedNodes, localPolicy, advertisements } = context
   const selectsAllSpeakers = new Set(applied.flatMap(({ nodes }) => nodes)).size === new Set(speakerNodes).size
   const sources = [
     ...(selectsAllSpeakers ? [] : applied.map(({ name }) => name)),
     ...advertisements.flatMap(each => each.unknownFields),
     ...(excludedNodes.size > 0 ? [`label ${EXCLUSION_LABEL}`] : []),
   ]
-  // If every speaker announces, the link to the speakers already says it all.
-  if (sources.length === 0) return []
-  return restrictTo(listAnnouncingNodes(context, applied), { sources, isCertain, localNodes })
+  const nodes = listAnnouncingNodes(context, applied)
+  // If every speaker announces, the link to the speakers already says which nodes are needed.
+  const ofSelection = sources.length > 0 ? [announcedBy(nodes, sources, isCertain)] : []
+  return [...ofSelection, ...restrictToLocalPods(localPolicy, nodes)]
 }
 
 /** The nodes of the other sites may lack the interface or the router, unless an advertisement names none. */
 function listRequirementDoubts(context: Context, applied: readonly Advertisement[]): Restriction[] {
   const unconditional = applied.filter(each => each.requirement === undefined)
+  const [all, sure] = [listAnnouncingNodes(context, applied), listAnnouncingNodes(context, unconditional)]
+  if (sure.length === all.length) return []
+  const [nodes, successors] = [all, sure].map(names => keepAnswering(context.localPolicy, names))
   return applied.flatMap(({ name, requirement }) =>
-    requirement
-      ? {
-          kind: requirement,
-          sources: [`${name} (spec.${requirement})`],
-          nodes: listAnnouncingNodes(context, applied),
-          successors: listAnnouncingNodes(context, unconditional),
-        }
-      : [],
+    requirement ? { kind: requirement, sources: [`${name} (spec.${requirement})`], nodes, successors } : [],
   )
 }
 
 /** In layer 2, one node holds the address. Without memberlist, the speakers go on choosing it once it is dead. */
 function toMemberlistDoubt(context: Context, speakers: string): Restriction {
   const inLayer2 = context.advertisements.filter(each => each.mayBeLayer2)
-  const nodes = listAnnouncingNodes(context, inLayer2).filter(node => context.localNodes?.includes(node) ?? true)
+  const nodes = keepAnswering(context.localPolicy, listAnnouncingNodes(context, inLayer2))
   return { kind: 'memberlist', sources: [speakers], nodes, successors: [] }
 }
 

@@ -1,13 +1,13 @@
 /** Finds the links of the network: to what announces an address, connects a new pod, or listens on a node. */
 import { groupBy } from '../model/group-by.ts'
-import type { Restriction } from '../model/restriction.ts'
+import { announcedBy, type Restriction } from '../model/restriction.ts'
 import type { Link, Workload } from '../model/types.ts'
 import { qualifiedName } from '../model/workload-id.ts'
 import { ANNOUNCERS, matches, NETWORK_AGENTS } from '../products/traits.ts'
-import { findLocalNodes, nodesOf, restrictTo } from './announcing-nodes.ts'
 import { indexNodesByIp } from './listed-endpoints.ts'
+import { findLocalPolicy, restrictToLocalPods } from './local-policy.ts'
 import { findRestrictions } from './metallb.ts'
-import type { ImportedWorkload, Inventory } from './services.ts'
+import { nodesOf, type ImportedWorkload, type Inventory } from './services.ts'
 
 /** Those of the labels of ServiceLB's pods. RKE2 runs the same code under its own name. */
 const SERVICE_LB_PREFIXES = ['svccontroller.k3s.cattle.io', 'svccontroller.rke2.cattle.io']
@@ -37,8 +37,11 @@ export function createAnnouncerFinder(inventory: Inventory) {
     const isServedByOther = shared && !shared.hasOtherUse && !status.addresses.some(ip => nodesByIp.has(ip))
     if (serviceLbPods.has(key) && !isServedByOther) return toServiceLb(inventory, key, serviceLbPods.get(key)!)
     if (shared === undefined) return undefined
-    const restrictions = shared.name === 'metallb' ? findRestrictions(inventory, key, shared.pods) : []
-    return { announcer: { backends: shared.pods, isCertain: !shared.hasOtherUse, isNetwork: true }, restrictions }
+    const announcer = { backends: shared.pods, isCertain: !shared.hasOtherUse, isNetwork: true }
+    if (shared.name === 'metallb') return { announcer, restrictions: findRestrictions(inventory, key, shared.pods) }
+    const local = restrictToLocalPods(findLocalPolicy(inventory, key), nodesOf(inventory, shared.pods))
+    // If none of its nodes has a pod of the Service, another program must be announcing it.
+    return { announcer, restrictions: local.filter(({ nodes }) => nodes.length > 0) }
   }
 }
 
@@ -50,8 +53,8 @@ function serviceOfServiceLb({ namespace, traits }: Workload): string | undefined
 
 function toServiceLb(inventory: Inventory, key: string, positions: readonly number[]): Announcement {
   const sources = positions.map(i => `DaemonSet ${qualifiedName(inventory.workloads[i])}`)
-  const options = { sources, isCertain: true, localNodes: findLocalNodes(inventory, key) }
-  const restrictions = restrictTo(nodesOf(inventory, positions), options)
+  const nodes = nodesOf(inventory, positions)
+  const restrictions = [announcedBy(nodes, sources), ...restrictToLocalPods(findLocalPolicy(inventory, key), nodes)]
   return { announcer: { backends: positions, isCertain: true, isNetwork: true }, restrictions }
 }
 
@@ -63,17 +66,6 @@ export function findPodNetworkLinks({ imported, where }: Inventory, links: reado
   return imported.map(({ pods }) =>
     canStop && !pods.at(0)?.spec.hostNetwork ? [{ backends: agents, isCertain: true, isNetwork: true }] : [],
   )
-}
-
-/** By position, the nodes whose own addresses are the only way to one of a workload's Services from outside. */
-export function findEntryNodes({ dump, workloads, servicesOf }: Inventory): string[][][] {
-  const nodesByIp = indexNodesByIp(dump)
-  function entryNodesOf(service: string): string[][] {
-    const { externalIPs, type } = dump.Service.get(service)!.spec
-    const nodes = externalIPs.flatMap(ip => nodesByIp.get(ip) ?? [])
-    return nodes.length === 0 || nodes.length < externalIPs.length || type === 'LoadBalancer' ? [] : [nodes]
-  }
-  return workloads.map((_, i) => servicesOf(i).flatMap(entryNodesOf))
 }
 
 /** The nodes that each of its settings names, and the links to what listens there. */

@@ -63,6 +63,10 @@ export function createInventory(
   }
 }
 
+/** The nodes of the ready pods of these workloads. */
+export const nodesOf = ({ workloads }: Inventory, positions: readonly number[]) =>
+  positions.flatMap(i => workloads[i].pods.map(pod => pod.node))
+
 /** By `namespace/name` of Service. */
 function indexBackends(
   dump: Dump,

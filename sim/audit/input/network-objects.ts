@@ -23,9 +23,13 @@ export const POOL_ANNOTATIONS = [
 ] as const
 export const SERVICE_MIDDLEWARES = 'traefik.ingress.kubernetes.io/service.middlewares'
 
+/** `addresses` has the IP addresses. `published` also has the host name of each entry that has no IP address. */
 const loadBalancerStatus = v.pipe(
-  section({ loadBalancer: section({ ingress: list(object({ ip: optional(text) })) }) }),
-  v.transform(({ loadBalancer }) => ({ addresses: loadBalancer.ingress.flatMap(({ ip }) => ip ?? []) })),
+  section({ loadBalancer: section({ ingress: list(object({ ip: optional(text), hostname: v.nullish(text) })) }) }),
+  v.transform(({ loadBalancer }) => ({
+    addresses: loadBalancer.ingress.flatMap(({ ip }) => ip ?? []),
+    published: loadBalancer.ingress.flatMap(({ ip, hostname }) => ip ?? hostname ?? []),
+  })),
 )
 const ingressBackend = optional(object({ service: optional(object({ name: text })) }))
 const ingress = v.pipe(
@@ -48,7 +52,7 @@ const ingress = v.pipe(
       backend => (backend?.service ? keyIn(metadata, backend.service) : []),
     ),
     hosts: spec.rules.flatMap(({ host }) => host ?? []),
-    addresses: status.addresses,
+    ...status,
   })),
 )
 const parent = object({ ...reference.entries, kind: optional(text, 'Gateway'), sectionName: optional(text) })

@@ -95,6 +95,7 @@ export type Caveat =
   | 'witness'
   | 'proxy'
   | 'announcement'
+  | 'local-policy'
   | 'memberlist'
   | 'interfaces'
   | 'peers'

@@ -1,16 +1,34 @@
 /** Something on a request's way in that may keep it from reaching a workload. */
-export type Restriction = AnnouncingNodes | UnsureTakeover | UnknownFields
+export type Restriction = AnnouncingNodes | NodeAddresses | LocalPods | UnsureTakeover | UnknownFields
 
 interface Sourced {
   /** The objects, fields and labels that it comes from, as the report names them. */
   readonly sources: readonly string[]
 }
 
-/** The only nodes that announce its address. */
-export interface AnnouncingNodes extends Sourced {
-  readonly kind: 'announcement'
+interface NeededNodes extends Sourced {
   readonly nodes: readonly string[]
+  /** False if the dump only suggests it, or if the workload has another way in. */
   readonly isCertain: boolean
+}
+
+/** The only nodes that announce its address. */
+export interface AnnouncingNodes extends NeededNodes {
+  readonly kind: 'announcement'
+}
+
+/** Some of the addresses that an object publishes are those of `nodes`, and die with them. */
+export interface NodeAddresses extends NeededNodes {
+  readonly kind: 'node-address'
+  /** For each published address, the nodes that have it. The list is empty for an address that is no node's. */
+  readonly owners: readonly (readonly string[])[]
+}
+
+/** With the policy `Local`, only `nodes` answer: they both receive the requests and have a pod. */
+export interface LocalPods extends NeededNodes {
+  readonly kind: 'local-policy'
+  /** The nodes that have a pod or may get one, and that receive no request. */
+  readonly unreachedHosts: readonly string[]
 }
 
 /** One of `nodes` may hold its address. If that node is lost, only `successors` are sure to take over. */
@@ -23,3 +41,34 @@ export interface UnsureTakeover extends Sourced {
 interface UnknownFields extends Sourced {
   readonly kind: 'unknown-field'
 }
+
+/** An address that no node announces today is not surely lost with a site. */
+export const announcedBy = (nodes: readonly string[], sources: readonly string[], isSure = true): AnnouncingNodes => ({
+  kind: 'announcement',
+  nodes,
+  sources,
+  isCertain: isSure && nodes.length > 0,
+})
+
+export function isMet(restriction: Restriction, lostNodes: ReadonlySet<string>): boolean {
+  const isLost = (node: string) => lostNodes.has(node)
+  switch (restriction.kind) {
+    case 'unknown-field':
+      return true
+    case 'announcement':
+      return restriction.nodes.every(isLost)
+    case 'node-address':
+      return countLostAddresses(restriction, lostNodes) === restriction.owners.length
+    case 'local-policy':
+      return restriction.nodes.every(isLost) && !restriction.unreachedHosts.every(isLost)
+    default:
+      return restriction.nodes.some(isLost) && restriction.successors.every(isLost)
+  }
+}
+
+export const countLostAddresses = ({ owners }: NodeAddresses, lostNodes: ReadonlySet<string>) =>
+  owners.filter(nodes => nodes.length > 0 && nodes.every(node => lostNodes.has(node))).length
+
+/** Once it is met, an address may be lost. The other kinds only name a setting that the audit cannot weigh. */
+export const threatensAddress = ({ kind }: Restriction) =>
+  ['announcement', 'node-address', 'local-policy', 'memberlist'].includes(kind)

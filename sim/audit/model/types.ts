@@ -143,7 +143,7 @@ export interface Workload extends WorkloadId {
   readonly release?: string
   /** What it calls. */
   readonly links?: readonly Link[]
-  /** The nodes whose address it calls, or is reached at. One of each list is enough. */
+  /** The nodes whose address it calls. One of each list is enough. */
   readonly calledNodes?: readonly (readonly string[])[]
   /** What a new pod needs in order to start, and a running one does not. */
   readonly startLinks?: readonly Link[]

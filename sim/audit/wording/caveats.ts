@@ -248,6 +248,12 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
     short: 'si un autre site annonce son adresse',
     text: 'L’export ne montre aucun nœud d’un autre site qui annonce son adresse à coup sûr.',
   },
+  'local-policy': {
+    check:
+      'Avec externalTrafficPolicy à Local, gardez sur chaque site un pod sur un nœud qui reçoit le trafic du Service. Sinon, passez ce réglage à Cluster.',
+    short: 'si un pod tourne sur un nœud qui reçoit son trafic',
+    text: 'Avec externalTrafficPolicy à Local, un nœud ne sert que ses propres pods. Après la perte, ceux du Service peuvent tous être sur des nœuds que le trafic n’atteint pas.',
+  },
   'memberlist': {
     check: 'Activez memberlist sur les speakers de MetalLB, pour qu’un autre nœud reprenne l’adresse.',
     short: 'sans memberlist, son adresse peut rester sur un nœud perdu',
@@ -270,9 +276,10 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
     text: 'Sur son chemin d’entrée, un champ est inconnu de l’audit, ou un Middleware manque dans l’export.',
   },
   'node-address': {
-    check: 'Remplacez l’adresse du nœud par le nom d’un Service, ou par une adresse qui bascule.',
+    check:
+      'Remplacez l’adresse du nœud par une adresse qui bascule ou, pour un appel interne au cluster, par le nom d’un Service.',
     short: 'passe par un nœud perdu',
-    text: 'Un de ses réglages, ou son Service, utilise l’adresse d’un nœud de ce site, qui ne suit aucun pod.',
+    text: 'Un de ses réglages, ou son chemin d’entrée, utilise l’adresse d’un nœud de ce site, qui ne suit aucun pod.',
   },
   'plugin': {
     check: 'Exportez aussi clusters.postgresql.cnpg.io, et vérifiez que chaque plugin de la base répond sans ce site.',
@@ -301,7 +308,7 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
   'ingress': {
     check: 'Cherchez ce que publie cet ingress. S’il a des Ingress ou des routes, ajoutez-les à l’export.',
     short: 'si l’ingress perdu ne la publie pas',
-    text: 'Un ingress est interrompu, et l’export ne montre pas tout ce qu’il publie.',
+    text: 'Un ingress perd ses pods ou risque de perdre son adresse, et l’export ne montre pas tout ce qu’il publie.',
   },
   'webhook': {
     short: 'selon un webhook',

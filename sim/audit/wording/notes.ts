@@ -1,8 +1,10 @@
 /** The closing notes of the cluster audit's report, in French: what the user's input lacks and what is assumed. */
+import { uniq } from 'es-toolkit/array'
 import { plural } from '../../kernel/plural.ts'
 import { ZONE_LABEL } from '../../worlds/platform/kubernetes/node-spec.ts'
 import { groupBy } from '../model/group-by.ts'
 import { failoverOf, isEtcdAssumed, isLoadBalancerAssumed, witnessSite } from '../model/infrastructure.ts'
+import { countLostAddresses, isMet } from '../model/restriction.ts'
 import { countUnplacedNodes, listSites, nodeNamesOn } from '../model/sites.ts'
 import type { Setup, UnseenKind, Workload, ZoneReport } from '../model/types.ts'
 import { qualifiedName } from '../model/workload-id.ts'
@@ -53,6 +55,17 @@ function listUncalledStores(workloads: readonly Workload[]): string[] {
   return [...new Set(stores.map(each => qualifiedName(applicationIdOf(each))))]
 }
 
+/** The objects that lose the address of a node with some site, and keep another address. */
+function listPartlyLostAddresses(setup: Setup): string[] {
+  const restrictions = setup.cluster.workloads.flatMap(each => each.restrictions ?? [])
+  const ofNodes = restrictions.filter(each => each.kind === 'node-address')
+  return listSites(setup).flatMap(site => {
+    const lostNodes = nodeNamesOn(setup, site)
+    const partlyLost = ofNodes.filter(each => countLostAddresses(each, lostNodes) > 0 && !isMet(each, lostNodes))
+    return partlyLost.flatMap(each => each.sources)
+  })
+}
+
 /** @param setups one per meaning of "site" that was played */
 export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]): string[] {
   const [setup] = setups
@@ -73,6 +86,7 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
     pods.some(pod => pod.volumes.some(volume => volume.csiDriver === LONGHORN_DRIVER && !volume.replicaNodes)),
   )
   const uncalledStores = cluster.hasServices ? listUncalledStores(cluster.workloads) : []
+  const partlyLostAddresses = uniq(setups.flatMap(listPartlyLostAddresses))
   const unreadyNodeCount = cluster.nodes.filter(node => !node.ready).length
   const emptySites = listSites(setup).filter(site => nodeNamesOn(setup, site).size === 0)
   const witness = witnessSite(setup)
@@ -94,6 +108,8 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
       `L’export a les Endpoints de ${shortListText(cluster.absentServices, MAX_WORKLOAD_NAMES)}, sans Service. Exportez aussi services.`,
     cluster.hasPods && !cluster.missing && 'Hypothèse : l’export couvre tous les namespaces.',
     isLoadBalancerAssumed(setup) && 'Hypothèse : le load balancer de l’API survit à la perte de chaque site.',
+    partlyLostAddresses.length &&
+      `Hypothèse pour ${shortListText(partlyLostAddresses, MAX_WORKLOAD_NAMES)} : quand une adresse tombe avec son nœud, les clients savent en utiliser une autre, grâce à un load balancer extérieur ou au DNS.`,
     hasLonghornVolumes &&
       'L’export ne situe pas les copies des volumes de Longhorn : exportez aussi replicas.longhorn.io.',
     skippedFiles.length &&

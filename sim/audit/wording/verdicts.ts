@@ -88,6 +88,8 @@ function amend(text: Text, finding: Finding<LaterFinding>, before: Conclusion, a
       }
     }
     case 'announcement':
+    case 'node-address':
+    case 'local-policy':
     case 'memberlist':
     case 'interfaces':
     case 'peers':
