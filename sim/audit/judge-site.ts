@@ -13,6 +13,7 @@ import { keyOf } from './model/workload-id.ts'
 import { applicationIdOf } from './products/traits.ts'
 import { applyApplicationRules, judgeMembers } from './rules/application-rules.ts'
 import { judgeApi } from './rules/control-plane.ts'
+import { liftDnsDoubts } from './rules/dns-return.ts'
 import {
   withFinding,
   type Application,
@@ -80,13 +81,20 @@ function judgeLoss(setup: Setup, site: string, onProgress?: (share: number) => v
   )
   const facts = findLossFacts(setup, { site, blocked, api: api.status, results: runs.map(run => run.results) })
   const lostDns = facts.interrupted.lostDns.map(workload => workloads.indexOf(workload))
-  const settled = settleWaits(listStartLinks(setup.cluster, restarting), waits => {
-    const { applications, ...rest } = judgeApplications(facts, waits, siteFactsOf)
-    return { ...rest, unlinked: applications, ...followLinks(applications, { ...rest.site, lostDns, services }) }
-  })
-  const outages = findCertainOutages(settled.unlinked, { ...settled.site, lostDns, services })
+  function settle(loss: SiteLoss) {
+    const judged = settleWaits(listStartLinks(setup.cluster, restarting), waits => {
+      const { applications, ...rest } = judgeApplications(loss, waits, siteFactsOf)
+      return { ...rest, unlinked: applications, ...followLinks(applications, { ...rest.site, lostDns, services }) }
+    })
+    return { ...judged, certainOutages: findCertainOutages(judged.unlinked, { ...judged.site, lostDns, services }) }
+  }
+  // Only a first judgement tells when the DNS returns, and what is out until then.
+  const first = settle(facts)
+  const dns = first.worstEffectOf(lostDns.map(i => ({ backends: [i], isCertain: true })))
+  const lifted = liftDnsDoubts(facts, dns, first.unlinked, first.certainOutages)
+  const settled = lifted ? settle(lifted) : first
   const applications = settled.applications
-    .map((each, i) => ({ ...checkWayIn(each, settled.site), certainOutageSeconds: outages[i] }))
+    .map((each, i) => ({ ...checkWayIn(each, settled.site), certainOutageSeconds: settled.certainOutages[i] }))
     .flatMap(each => addRoles(each, facts.interrupted, settled))
   return { site: settled.site, api, applications: applications.sort((a, b) => rankOf(a.verdict) - rankOf(b.verdict)) }
 }
