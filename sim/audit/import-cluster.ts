@@ -6,7 +6,6 @@ import { sumBy } from 'es-toolkit/math'
 import { relateWorkloads } from './graph/graph.ts'
 import { findMissing, listUnseenKinds } from './graph/missing.ts'
 import type { Dump } from './input/dump.ts'
-import { listAbsentServices } from './input/locator.ts'
 import { isUnfinished } from './input/objects.ts'
 import { checkCount, LIMITS } from './model/limits.ts'
 import type { Cluster } from './model/types.ts'
@@ -50,7 +49,6 @@ export function importCluster(dump: Dump): Cluster {
     webhooks,
     minorVersion: Number(/^v1\.(\d+)/.exec(version)?.[1]) || undefined,
     services,
-    absentServices: listAbsentServices(dump),
     absentNodes: [...new Set(strays.map(pod => pod.spec.nodeName))],
     lacksControlPlane: strays.some(pod => isSystemStaticPod(pod) && COMPONENT_PATTERN.test(staticPodName(pod))),
     hasPods: pods.length > 0,

@@ -168,11 +168,11 @@ describe('a missing object', () => {
     expect(lineOf([...objects, ...others]).outcome).toBe('serving')
   })
 
-  it('that is a Service makes the dump incomplete if it has Endpoints, and is no doubt if it has none', () => {
+  it('that is the only Service makes the dump incomplete, and is no doubt if it has no Endpoints', () => {
     const objects = [...NODES, ...statefulSet('db', 'a', 'acme'), ...callerWith({ STORE: 'db' })]
     const all = [...objects, endpoints('kubernetes', [], 'default')]
     const report = auditCluster(setupOf([...all, endpoints('db', ['db-0'])]))
-    expect([report.isComplete, report.notes.join()]).toEqual([false, expect.stringContaining('production/db')])
+    expect([report.isComplete, report.missing?.kinds]).toEqual([false, ['services']])
     expect(
       auditCluster(setupOf([...all, service('other', { app: 'other' }), endpoints('old', ['deleted-0'])])).isComplete,
     ).toBe(true)

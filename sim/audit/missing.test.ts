@@ -1,13 +1,15 @@
 /**
  * Less input is never greener: without a namespace or a kind, no verdict improves or the report says what it lacks.
- * And a whole export is never incomplete, whatever the cluster has installed and does not use.
+ * And a whole export is never incomplete, whatever the cluster has installed and does not use, or has deleted.
  */
 import { describe, expect, it } from 'vitest'
 import { seedsForSuite } from '../../tests/support/amount.ts'
 import type { Item } from '../../tests/support/sim/audit/cases.ts'
 import {
+  endpoints,
   extend,
   NODES,
+  NOT_READY,
   served,
   service,
   setupOf,
@@ -17,14 +19,16 @@ import {
 import {
   BARE_EXPORT,
   createWholeExport,
+  drawLeftovers,
   drawUnused,
+  LEFTOVERS,
   namespaceWithItsCertificate,
   UNUSED,
 } from '../../tests/support/sim/audit/whole-export.ts'
 import { auditCluster } from './audit.ts'
 import { runAudit } from './command.ts'
 import { createWorkload } from './example.ts'
-import { rankOf } from './model/outcomes.ts'
+import { isSafe, rankOf } from './model/outcomes.ts'
 import type { Report } from './model/types.ts'
 import { keyOf } from './model/workload-id.ts'
 import { listHeadlines, overallVerdict, unseenText } from './wording/summary.ts'
@@ -45,6 +49,12 @@ const UNNAMED_KINDS: Readonly<Partial<Record<string, string>>> = {
   Ingress: 'autres routes',
   IngressRoute: 'autres routes',
 }
+
+/** An object of these kinds that is named and absent may have been deleted, so a stop may become a doubt. */
+const DELETABLE_KINDS = ['Gateway', 'Middleware', 'IngressClass']
+
+const listSafe = ({ zones }: Report) =>
+  zones.flatMap(({ zone, applications }) => applications.filter(isSafe).map(line => `${keyOf(line)}@${zone}`))
 
 const run = (items: object[], ...acknowledge: string[]) =>
   runAudit([{ name: '', content: new Blob([JSON.stringify(items)]) }], { acknowledge })
@@ -69,6 +79,8 @@ describe.each(seedsForSuite(3, 60))('a whole export drawn with seed %i', seed =>
       const report = without(item => item.kind === kind)
       const isNamed = report.missing?.kinds.some(name => name.startsWith(kind.toLowerCase()))
       if (UNNAMED_KINDS[kind]) expect(unseenText(report)).toContain(UNNAMED_KINDS[kind])
+      else if (DELETABLE_KINDS.includes(kind))
+        expect(listSafe(whole), kind).toEqual(expect.arrayContaining(listSafe(report)))
       else expect(isNamed ? [] : listImproved(whole, report), kind).toEqual([])
     }
   })
@@ -96,6 +108,61 @@ describe.each(seedsForSuite(6, 200))('a whole export with unused objects drawn w
       expect(missing?.namespaces).toEqual([metadata.name])
     }
   })
+})
+
+it.each(seedsForSuite(8, 200))('leftovers drawn with seed %i never make a whole export incomplete', seed => {
+  const leftovers = drawLeftovers(seed)
+  const items = [
+    ...(seed % 2 ? BARE_EXPORT : createWholeExport(seed)),
+    ...drawUnused(seed).flatMap(name => UNUSED[name]),
+    ...leftovers.flatMap(name => LEFTOVERS[name].objects),
+  ]
+  expect(setupOf(items).cluster.missing, leftovers.join()).toBeUndefined()
+})
+
+it.each(Object.entries(LEFTOVERS))(
+  '%s that is gone is at most a doubt on its application',
+  (_, { objects, absent }) => {
+    const report = audit([...BARE_EXPORT, ...objects])
+    const lines = report.zones.flatMap(zone => zone.applications)
+    const doubtful = lines.filter(line => line.caveats.includes('absent-object'))
+    expect(report.isComplete).toBe(true)
+    expect(doubtful.map(line => line.name)).toEqual(absent ? ['web', 'web', 'web'] : [])
+    for (const { summary } of doubtful) expect(summary).toMatch(new RegExp(`non exporté ou supprimé.*${absent}`))
+  },
+)
+
+describe('the annotation of a pool that the dump lacks', () => {
+  const annotations = { 'metallb.io/ip-allocated-from-pool': 'public' }
+  const balanced = (name: string) =>
+    extend(service(name, { app: name }, { type: 'LoadBalancer' }), 'metadata', { annotations })
+  const speakers = createWorkload('DaemonSet', 'metallb-speaker', ['a', 'b'])
+  const caveatsOfWeb = (...objects: object[]) =>
+    audit([...BARE_EXPORT, ...objects]).zones[0].applications.find(line => line.name === 'web')!.caveats
+
+  it('is harmless if no speaker runs', () => {
+    const stopped = speakers.map((each, i) => (i === 0 ? each : extend(each, 'status', NOT_READY.status)))
+    expect([caveatsOfWeb(balanced('web')), caveatsOfWeb(balanced('web'), ...stopped)]).toEqual([[], []])
+  })
+
+  it('is a doubt on what the ingress publishes, or may publish', () => {
+    const proxy = [...createWorkload('Deployment', 'traefik', ['a', 'b']), balanced('traefik'), ...speakers]
+    const spec = { ingressClassName: 'traefik', defaultBackend: { service: { name: 'web' } } }
+    const ingress = { kind: 'Ingress', metadata: { namespace: 'production', name: 'web' }, spec }
+    expect([caveatsOfWeb(...proxy, ingress), caveatsOfWeb(...proxy)]).toEqual([['absent-object'], ['ingress']])
+  })
+})
+
+it('is in doubt about the caller of a Service of which only the Endpoints are left', () => {
+  const store = [...statefulSet('db', 'a', 'acme'), endpoints('orders', ['db-0'])]
+  const { isComplete, zones } = audit([
+    ...BARE_EXPORT,
+    ...store,
+    ...served('shop', 'b', withVariables({ STORE: 'orders' })),
+  ])
+  const outcomeWithout = (site: string) =>
+    zones.find(({ zone }) => zone === site)!.applications.find(line => line.name === 'shop')!.outcome
+  expect([isComplete, outcomeWithout('A'), outcomeWithout('C')]).toEqual([true, 'conditional', 'serving'])
 })
 
 it.each([
@@ -189,7 +256,12 @@ describe('an acknowledged gap', () => {
   })
 
   it('is harmless once it no longer exists, as is a doubt that it caused', async () => {
-    const known = ['export/deleted', 'export/ingresses', 'production/api@A=conditional']
+    const known = [
+      'export/deleted',
+      'export/ingresses',
+      'export/middlewares.traefik.io',
+      'production/api@A=conditional',
+    ]
     expect((await run([...whole, ...UNUSED['the webhook of a deleted namespace']], ...known)).passes).toBe(true)
   })
 })

@@ -138,8 +138,8 @@ describe('authentication in front of a route', () => {
   const ADDRESS = 'http://portal.login.svc/check'
   const objects = [...served('web', 'abc'), ...served('portal', 'a', PINNED_TO_A, 'login')]
   const traefik = (...args: string[]) => served('traefik', 'abc', { containers: [{ args }] }, 'traefik')
-  const using = (name: string) =>
-    ingress('traefik', { 'traefik.ingress.kubernetes.io/router.middlewares': `${name}@kubernetescrd` })
+  const using = (name: string, provider = 'kubernetescrd') =>
+    ingress('traefik', { 'traefik.ingress.kubernetes.io/router.middlewares': `${name}@${provider}` })
   const middleware = (name: string, spec: object) => ({
     kind: 'Middleware',
     metadata: { namespace: 'login', name },
@@ -162,7 +162,8 @@ describe('authentication in front of a route', () => {
     ],
     ['a Middleware that calls nothing', 'serving', [using('login-check'), middleware('check', { compress: {} })]],
     ['a Middleware that the dump lacks', 'conditional', [using('login-check')]],
-    ['a redirection that the dump lacks', 'serving', [using('login-redirect')]],
+    ['a redirection that the dump lacks', 'conditional', [using('login-redirect')]],
+    ['a redirection of another provider', 'serving', [using('redirect', 'file')]],
   ])('with %s gives "%s"', (_, outcome, others) => {
     expect(outcomeOfWeb(objects, traefik(), others)).toBe(outcome)
   })

@@ -160,7 +160,7 @@ describe("MetalLB's advertisements", () => {
   it.each<[string, string, Objects]>([
     ['a pool of the lost site', 'down', [inPool('metallb.io', 'A'), byName]],
     ['that pool under the former annotation', 'down', [inPool('metallb.universe.tf', 'A'), byName]],
-    ['a pool of another site', 'serving', [inPool('metallb.io', 'B'), byName]],
+    ['a pool of another site', 'serving', [inPool('metallb.io', 'B'), byName, pools]],
     ['an unknown pool', 'conditional', [balanced(), byName]],
     ['a Service selected for the lost site', 'down', [ofA, byService]],
     ['a Service selected for another site', 'serving', [ofB, byService]],

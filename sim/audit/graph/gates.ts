@@ -5,14 +5,16 @@ import { hasAllEndpoints } from '../input/locator.ts'
 import { groupBy } from '../model/group-by.ts'
 import type { Restriction } from '../model/restriction.ts'
 import type { Link } from '../model/types.ts'
-import { createCandidateFinder } from './absent-services.ts'
+import { isDataStore } from '../products/traits.ts'
+import { createCandidateFinder, indexOrphanEndpoints } from './absent-services.ts'
 import { endpointsOf } from './routes.ts'
 import type { Inventory } from './services.ts'
 
-/** By position, what the routes of each workload call before they pass it a request, and their unknown fields. */
+/** By position, what the routes of each workload call before they pass it a request, and what is unknown of them. */
 export function findGates(inventory: Inventory, entries: ReadonlyMap<number, readonly Link[]>) {
-  const { dump, imported, backends } = inventory
+  const { dump, imported, workloads, backends } = inventory
   const candidatesOf = createCandidateFinder(inventory)
+  const orphans = indexOrphanEndpoints(inventory)
   const positionsOf = (service: string) => backends.get(service) ?? candidatesOf(service).flat()
 
   /** With several proxies, a route may go through another one. */
@@ -22,12 +24,13 @@ export function findGates(inventory: Inventory, entries: ReadonlyMap<number, rea
     const isEverywhere = links.every((link, i) => link.isCertain && byLink[i].length > 0)
     return byLink.flat().map(gate => ({ ...gate, isCertain: gate.isCertain && isEverywhere }))
   }
-  const routes = dump.gatedRoutes.flatMap(({ services, gates, skipsSharedGates }) =>
+  const routes = dump.gatedRoutes.flatMap(({ services, gates, skipsSharedGates, absentBackend }) =>
     services.flatMap(each =>
       positionsOf(each).map(position => ({
         position,
         gates: [...gates, ...(skipsSharedGates ? [] : sharedGatesOf(position))],
         isKnown: backends.has(each),
+        absentBackend,
       })),
     ),
   )
@@ -40,7 +43,7 @@ export function findGates(inventory: Inventory, entries: ReadonlyMap<number, rea
         absentNamespace,
         backends: positionsOf(service),
         endpoints: [endpointsOf(inventory, service, positionsOf(service))],
-        lacksService: !backends.has(service) && !hasAllEndpoints(dump),
+        lacksService: !backends.has(service) && (!hasAllEndpoints(dump) || orphans.has(service)),
         // A route without that gate still leads to the workload.
         isCertain:
           isCertain &&
@@ -56,7 +59,18 @@ export function findGates(inventory: Inventory, entries: ReadonlyMap<number, rea
       positionsOf(key).includes(position) ? unknownFieldsOf(dump, 'Service', key) : [],
     ),
   ]
-  const restrictionsAt = (position: number) =>
-    unknownFieldsAt(position).map((field): Restriction => ({ kind: 'unknown-field', sources: [field] }))
+  function absentObjectsAt(position: number): string[] {
+    const own = byPosition.get(position) ?? []
+    const mayBeBackend = workloads[position].role === 'application' && !isDataStore(workloads[position])
+    return [
+      ...own.flatMap(({ gates }) => gates.flatMap(gate => gate.absentObject ?? [])),
+      ...(mayBeBackend ? own.flatMap(route => route.absentBackend ?? []) : []),
+      ...[...orphans].flatMap(([key, listed]) => (listed.includes(position) ? `Service ${key}` : [])),
+    ]
+  }
+  const restrictionsAt = (position: number): Restriction[] => [
+    ...unknownFieldsAt(position).map(field => ({ kind: 'unknown-field', sources: [field] }) as const),
+    ...absentObjectsAt(position).map(name => ({ kind: 'absent-object', sources: [name] }) as const),
+  ]
   return { gates: new Map([...byPosition].map(([i, own]) => [i, linksOf(i, own)])), restrictionsAt }
 }

@@ -17,7 +17,7 @@ import {
   NETWORK_AGENTS,
   productOf,
 } from '../products/traits.ts'
-import { createCandidateFinder } from './absent-services.ts'
+import { createCandidateFinder, indexOrphanEndpoints } from './absent-services.ts'
 import type { Selections } from './leaders.ts'
 import { findProxyLinks, isProxy } from './proxies.ts'
 import { keepsLostPods, type ImportedWorkload, type Inventory } from './services.ts'
@@ -91,6 +91,7 @@ export function findLinks(inventory: Inventory, selections: Selections, entries:
     return links.filter(link => !link.backends.every(other => isSpare(workloads[other])))
   })
   const candidatesOf = createCandidateFinder(inventory)
+  const orphans = new Set([...indexOrphanEndpoints(inventory).values()].flat())
   const absentLinksOf = ({ settings }: ImportedWorkload, position: number): Link[] =>
     [...new Set(settings.flatMap(each => each.services).flatMap(({ service }) => candidatesOf(service)))]
       .filter(members => !members.includes(position))
@@ -98,7 +99,7 @@ export function findLinks(inventory: Inventory, selections: Selections, entries:
         backends: members,
         isCertain: false,
         endpoints: [{ pods: members.flatMap(i => workloads[i].pods) }],
-        lacksService: !hasAllEndpoints(dump),
+        lacksService: !hasAllEndpoints(dump) || members.some(i => orphans.has(i)),
       }))
   const startLinks = imported.map(({ settings }, i) => {
     const services = settings.flatMap(each => each.startServices)

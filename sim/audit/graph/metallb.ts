@@ -43,16 +43,31 @@ interface Context {
 export function findRestrictions(inventory: Inventory, key: string, speakers: readonly number[]): Restriction[] {
   const { dump, imported, workloads } = inventory
   const speakerNodes = nodesOf(inventory, speakers)
-  const advertisements = listAdvertisements(dump, dump.Service.get(key)!, speakerNodes)
-  if (advertisements.length === 0) return [announcedBy([], [`Service ${key}`])]
+  const service = dump.Service.get(key)!
+  const advertisements = listAdvertisements(dump, service, speakerNodes)
+  // With no speaker running, the annotation that names a pool is a leftover.
+  const ofPool = speakerNodes.length > 0 ? listAbsentPool(dump, service) : []
+  if (advertisements.length === 0) return [announcedBy([], [`Service ${key}`]), ...ofPool]
   const ignoresLabel = speakers.every(i => hasSetting(imported[i], 'ignoresExclusionLabel'))
   const excludedNodes = new Set(speakerNodes.filter(node => !ignoresLabel && EXCLUSION_LABEL in labelsOf(dump, node)))
   const context = { speakerNodes, excludedNodes, localPolicy: findLocalPolicy(inventory, key), advertisements }
   const withoutMemberlist = speakers.filter(i => hasSetting(imported[i], 'lacksMemberlist'))
   return [
     ...restrictByAdvertisements(context),
+    ...ofPool,
     ...withoutMemberlist.map(i => toMemberlistDoubt(context, `DaemonSet ${qualifiedName(workloads[i])}`)),
   ]
+}
+
+function findPool(dump: Dump, service: ObjectOf<'Service'>) {
+  const poolName = POOL_ANNOTATIONS.map(name => service.metadata.annotations?.[name]).find(Boolean)
+  const [poolKey = '', pool] = [...dump.IPAddressPool].find(([, { metadata }]) => metadata.name === poolName) ?? []
+  return { poolName, poolKey, pool }
+}
+
+function listAbsentPool(dump: Dump, service: ObjectOf<'Service'>): Restriction[] {
+  const { poolName, pool } = findPool(dump, service)
+  return poolName && !pool ? [{ kind: 'absent-object', sources: [`IPAddressPool ${poolName}`], isPool: true }] : []
 }
 
 function restrictByAdvertisements(context: Context): Restriction[] {
@@ -114,8 +129,7 @@ function listAdvertisements(
   // Up to 0.12, MetalLB has no such object. Its speakers are then taken to announce from every node.
   if (dump.L2Advertisement.size + dump.BGPAdvertisement.size === 0)
     return [{ name: '', mayBeLayer2: true, isSure: true, nodes: speakerNodes, unknownFields: [] }]
-  const poolName = POOL_ANNOTATIONS.map(name => service.metadata.annotations?.[name]).find(Boolean)
-  const [poolKey = '', pool] = [...dump.IPAddressPool].find(([, { metadata }]) => metadata.name === poolName) ?? []
+  const { poolName, poolKey, pool } = findPool(dump, service)
   return (['L2Advertisement', 'BGPAdvertisement'] as const).flatMap(kind =>
     [...dump[kind]].flatMap(([key, { spec }]) => {
       const hasPool = selectsPool(spec, poolName, pool?.metadata.labels)

@@ -1,13 +1,13 @@
 /**
- * Finds the namespaces and the kinds of object that a dump names and lacks. What they hold could make any verdict
- * worse, so such a dump is incomplete. A kind that nothing names may simply be unused, and is only unseen.
+ * Finds the namespaces and the kinds of object that a dump provably lacks. What they hold could make any verdict
+ * worse, so such a dump is incomplete. A name alone is no proof, because its object may have been deleted: it is an
+ * `absent-object` restriction. A kind that nothing names may simply be unused, and is only unseen.
  */
 import { uniq } from 'es-toolkit/array'
 import type { Dump } from '../input/dump.ts'
-import { listAbsentServices } from '../input/locator.ts'
 import { listEmptyNamespaces, listOccupiedNamespaces } from '../input/namespaces.ts'
 import { isUnfinished, type Kind } from '../input/objects.ts'
-import { listTraefikRules, ROUTE_KINDS } from '../input/route-rules.ts'
+import { ROUTE_KINDS } from '../input/route-rules.ts'
 import type { Missing, UnseenKind, Workload } from '../model/types.ts'
 import { matches, METALLB_SPEAKERS } from '../products/traits.ts'
 import { listAbsentOperatorKinds } from './product-settings.ts'
@@ -48,22 +48,10 @@ const REFERENCES: readonly Reference[] = [
   { resource: 'endpoints', kinds: ['Endpoints', 'EndpointSlice'], isNamed: hasServiceWithoutSelector },
   { resource: 'persistentvolumeclaims', kinds: ['PersistentVolumeClaim'], isNamed: hasPodWithClaim },
   { resource: 'persistentvolumes', kinds: ['PersistentVolume'], isNamed: hasBoundClaim },
-  { resource: 'ingressclasses', kinds: ['IngressClass'], isNamed: needsClassToFindProxy },
-  { resource: 'gateways.gateway.networking.k8s.io', kinds: ['Gateway'], isNamed: hasRouteWithGateway },
   attachedRoutes(/^(?:HTTPS?)?$/, 'httproutes'),
   attachedRoutes(/^TLS$/, 'tlsroutes'),
   attachedRoutes(/^TCP$/, 'tcproutes'),
   attachedRoutes(/^UDP$/, 'udproutes'),
-  {
-    resource: 'middlewares.traefik.io',
-    kinds: ['Middleware'],
-    isNamed: dump => listGates(dump).some(gate => gate.lacksMiddleware),
-  },
-  {
-    resource: 'traefikservices.traefik.io',
-    kinds: ['TraefikService'],
-    isNamed: dump => listTraefikRules(dump).some(rule => rule.lacksTraefikService),
-  },
   {
     resource: 'poolers.postgresql.cnpg.io',
     kinds: ['Pooler'],
@@ -93,9 +81,8 @@ function listMissingKinds(dump: Dump, workloads: readonly Workload[]): string[] 
   const withoutObjects = REFERENCES.filter(({ kinds }) => kinds.every(kind => dump[kind].size === 0))
   return uniq([
     ...withoutObjects.filter(({ isNamed }) => isNamed(dump, workloads)).map(({ resource }) => resource),
-    // A dump may have only some objects of these two kinds.
+    // A dump may have only some objects of this kind.
     ...(workloads.some(each => each.lacksConfigMaps) ? ['configmaps'] : []),
-    ...(listAbsentServices(dump).length > 0 ? ['services'] : []),
     ...listAbsentOperatorKinds(dump, workloads),
   ])
 }
@@ -148,16 +135,6 @@ function hasPodWithClaim({ Pod: pods }: Dump): boolean {
 /** A claim that is Pending or Lost may name a volume that does not exist. */
 function hasBoundClaim({ PersistentVolumeClaim: claims }: Dump): boolean {
   return [...claims.values()].some(({ spec, status: { phase = 'Bound' } }) => spec.volumeName && phase === 'Bound')
-}
-
-function needsClassToFindProxy({ Ingress: ingresses }: Dump, workloads: readonly Workload[]): boolean {
-  const hasUnsureProxy = workloads.some(({ entries }) => entries?.some(link => !link.isCertain))
-  return hasUnsureProxy && [...ingresses.values()].some(each => each.namesClassObject)
-}
-
-function hasRouteWithGateway(dump: Dump): boolean {
-  const parents = ROUTE_KINDS.flatMap(kind => [...dump[kind].values()]).flatMap(route => route.parents)
-  return parents.some(({ kind }) => kind === 'Gateway')
 }
 
 function listProtocolsWithRoutes({ Gateway: gateways }: Dump): string[] {

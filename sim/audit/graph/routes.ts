@@ -137,8 +137,8 @@ export function findEntries(inventory: Inventory) {
     })
     publish(services, links)
   }
-  for (const { services, lacksTraefikService } of listTraefikRules(dump)) {
-    if (lacksTraefikService) unseen.push(...linksTo('traefik'))
+  for (const { services, absentBackend } of listTraefikRules(dump)) {
+    if (absentBackend) unseen.push(...linksTo('traefik'))
     else publish(services, linksTo('traefik'))
   }
   for (const { services, routers } of dump.Route.values()) {

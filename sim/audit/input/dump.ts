@@ -4,7 +4,7 @@ import type { HiddenTarget } from '../products/protocols.ts'
 import type { Kind, ObjectOf } from './objects.ts'
 
 export interface ServiceAddress {
-  /** `namespace/name`. One that the dump lacks ends with a star, after what is known of those two. */
+  /** `namespace/name`. One that the dump lacks, with its Endpoints, ends with a star after what is known of those two. */
   readonly service: string
   /** Set for a name such as `db-0.db`, which leads to one pod of a headless Service. */
   readonly pod?: string
@@ -29,8 +29,8 @@ export interface StartService extends NamedService {
 
 /** A Service that a proxy calls before it passes a request on. */
 export interface Gate extends Omit<NamedService, 'setting'> {
-  /** It stands for a Middleware object that the dump lacks. `service` is then empty. */
-  readonly lacksMiddleware?: boolean
+  /** Set for an object that the route names and the dump lacks, as the report names it. `service` is then empty. */
+  readonly absentObject?: string
   /** Set for a field that the audit does not know, and that may call anything. `service` is then empty. */
   readonly unknownField?: string
 }
@@ -42,6 +42,8 @@ export interface GatedRoute {
   readonly gates: readonly Gate[]
   /** It turns down the `sharedGates` of its proxy. */
   readonly skipsSharedGates?: boolean
+  /** Set if it leads to this object, which the dump lacks. `services` are then all those that it may publish. */
+  readonly absentBackend?: string
 }
 
 /** The nodes that one setting names, which stand in for each other, with the ports that it may call there. */

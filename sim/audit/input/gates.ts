@@ -25,14 +25,15 @@ type Need = 'required' | 'possible' | 'internal'
 const asProbable = (gate: Gate): Gate => ({ ...gate, isCertain: false })
 const toUnknownGate = (unknownField?: string): Gate => ({ service: '', isCertain: false, unknownField })
 
-/** A Middleware that is no object of the dump may call anything, unless its name says that it only rewrites. */
-function toAbsentGate(key: string): Gate {
+const toAbsentGate = (absentObject: string): Gate => ({ service: '', isCertain: false, absentObject })
+
+function toUnreadMiddleware(key: string): Gate {
+  const name = `Middleware ${toPlainText(key).slice(0, MAX_NAME_LENGTH)}`
+  const isObject = !key.includes('@') || key.endsWith(KUBERNETES_PROVIDER)
+  if (isObject) return toAbsentGate(name)
+  // No export shows the Middleware of another provider. It may call anything, unless its name says that it rewrites.
   const isPassive = PASSIVE_MIDDLEWARE.test(key) && !AUTHENTICATION_SERVICE.test(key)
-  const lacksMiddleware = !key.includes('@') || key.endsWith(KUBERNETES_PROVIDER)
-  return {
-    ...toUnknownGate(isPassive ? undefined : `Middleware ${toPlainText(key).slice(0, MAX_NAME_LENGTH)}`),
-    lacksMiddleware,
-  }
+  return toUnknownGate(isPassive ? undefined : name)
 }
 
 export function createGateFinder(dump: Dump, raw: RawObjects, locator: Locator) {
@@ -90,7 +91,7 @@ export function createGateFinder(dump: Dump, raw: RawObjects, locator: Locator) 
   function gatesOfMiddleware(reference: string, chain: readonly string[] = []): Gate[] {
     const key = middlewares.get(reference) ?? reference
     if (chain.includes(key)) return []
-    if (!raw.middlewares.has(key)) return [toAbsentGate(key)]
+    if (!raw.middlewares.has(key)) return [toUnreadMiddleware(key)]
     const { forwardAuth, rateLimit, chain: next, plugin } = raw.middlewares.get(key) ?? {}
     const [namespace] = key.split('/')
     return [
@@ -122,9 +123,14 @@ export function createGateFinder(dump: Dump, raw: RawObjects, locator: Locator) 
         ),
       }
     })
-    const others = listRouteRules(dump).map(({ services, middlewares: keys, unknownFields, lacksTraefikService }) => {
-      const gates = [...unknownFields.map(toUnknownGate), ...keys.flatMap(key => gatesOfMiddleware(key))]
-      return { services, gates: lacksTraefikService ? gates.map(asProbable) : gates }
+    const others = listRouteRules(dump).map(rule => {
+      const { services, unknownFields, absentParents, absentBackend } = rule
+      const gates = [
+        ...unknownFields.map(toUnknownGate),
+        ...absentParents.map(toAbsentGate),
+        ...rule.middlewares.flatMap(key => gatesOfMiddleware(key)),
+      ]
+      return { services, gates: absentBackend ? gates.map(asProbable) : gates, absentBackend }
     })
     return [...ingresses, ...others]
   }

@@ -1,13 +1,13 @@
 /**
- * Services that a dump lacks. Their Endpoints prove that they exist, and the dump is then incomplete. An address only
- * suggests one, which leads to probable links. An ExternalName has no Endpoints, and may lead to any other Service.
+ * Services that a dump lacks. Endpoints or an address only suggest one, which leads to probable links. An ExternalName
+ * has no Endpoints, and may lead to any other Service.
  */
 import { SERVICE_SUFFIX } from '../guesses/names.ts'
 import { LOCAL_HOST, NO_HOST } from '../guesses/settings.ts'
 import type { Address } from '../text/addresses.ts'
 import type { Dump, NamedService, ServiceAddress } from './dump.ts'
 import { listOccupiedNamespaces } from './namespaces.ts'
-import { keyIn } from './objects.ts'
+import { keyIn, type Pod } from './objects.ts'
 import { createResolver, indexPublicHosts } from './resolver.ts'
 
 const IP_V4 = /^\d+(?:\.\d+){3}$/
@@ -19,11 +19,17 @@ export const hasAllEndpoints = ({ uids }: Dump) => uids.has('Endpoints/default/k
 const hasAllServices = (dump: Dump) =>
   hasAllEndpoints(dump) && dump.Service.has('default/kubernetes') && dump.Namespace.size > 0
 
-export const listAbsentServices = ({ Endpoints: endpoints, Pod: pods, Service: services }: Dump) =>
-  [...endpoints].flatMap(([key, { metadata, subsets }]) => {
-    const listed = subsets.flatMap(each => each.addresses).flatMap(({ targetRef }) => targetRef ?? [])
-    return !services.has(key) && listed.some(pod => pods.has(keyIn(metadata, pod))) ? key : []
-  })
+/** The pods that Endpoints list, by the Service that the dump lacks. A dump with no Service is incomplete instead. */
+export function listOrphanEndpoints({ Endpoints: endpoints, Pod: pods, Service: services }: Dump): Map<string, Pod[]> {
+  const orphans = new Map<string, Pod[]>()
+  if (services.size === 0) return orphans
+  for (const [key, { metadata, subsets }] of endpoints) {
+    const references = subsets.flatMap(each => each.addresses).flatMap(({ targetRef }) => targetRef ?? [])
+    const listed = references.flatMap(pod => pods.get(keyIn(metadata, pod)) ?? [])
+    if (!services.has(key) && listed.length > 0) orphans.set(key, listed)
+  }
+  return orphans
+}
 
 /** The names of the workloads that a Service may be named after. */
 export const stemsOf = (service: string) => [service, service.replace(SERVICE_SUFFIX, '')]
@@ -47,6 +53,7 @@ export function createLocator(dump: Dump): Locator {
   const namesakeOf = (service: string) => stemsOf(service).find(stem => names.has(stem))
   const hasNamespace = (service: string) => namespaces.has(service.split('/')[0])
   const hasEndpoints = hasAllEndpoints(dump)
+  const orphans = listOrphanEndpoints(dump)
   const isWhole = hasAllServices(dump)
   const isServiceIp = createRangeTest([...dump.Service.values()].map(({ spec }) => spec.clusterIP ?? ''))
   const publicHosts = indexPublicHosts(dump)
@@ -63,6 +70,8 @@ export function createLocator(dump: Dump): Locator {
   ): Omit<NamedService, 'setting'> | undefined {
     const found = resolve(host, namespace)
     if (found) return { ...found, isCertain }
+    const orphan = resolve(host, namespace, service => orphans.has(service))
+    if (orphan) return { service: orphan.service, isCertain: false }
     const absentNamespace = isCertain ? findAbsentNamespace(host) : undefined
     if (absentNamespace) return { service: `${absentNamespace}/*`, isCertain: false, absentNamespace }
     const isHost = isExplicit || host.includes('.svc')

@@ -47,7 +47,6 @@ const ingress = v.pipe(
   v.transform(({ metadata, spec, status }) => ({
     metadata,
     className: spec.ingressClassName ?? metadata.annotations?.['kubernetes.io/ingress.class'] ?? '',
-    namesClassObject: spec.ingressClassName !== undefined,
     services: [spec.defaultBackend, ...spec.rules.flatMap(rule => rule.http?.paths.map(path => path.backend))].flatMap(
       backend => (backend?.service ? keyIn(metadata, backend.service) : []),
     ),

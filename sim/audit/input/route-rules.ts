@@ -13,8 +13,10 @@ export interface RouteRule {
   readonly middlewares: readonly string[]
   /** Those of the objects that a request goes through. */
   readonly unknownFields: readonly string[]
-  /** It leads to a TraefikService that the dump lacks, and `services` are all those of that namespace. */
-  readonly lacksTraefikService?: boolean
+  /** The Gateways and the parent routes that it names and the dump lacks, as the report names them. */
+  readonly absentParents: readonly string[]
+  /** Set if it leads to this TraefikService, which the dump lacks. `services` are then all those of its namespace. */
+  readonly absentBackend?: string
 }
 
 export const listRouteRules = (dump: Dump): RouteRule[] => [
@@ -22,8 +24,10 @@ export const listRouteRules = (dump: Dump): RouteRule[] => [
     [...dump[kind]].flatMap(([key, { hosts, parents, rules }]) => {
       const listeners = parents.flatMap(parent => dump.Gateway.get(parent.key)?.spec.listeners ?? [])
       const ofGateways = parents.flatMap(parent => unknownFieldsOf(dump, 'Gateway', parent.key))
+      const absent = parents.filter(parent => parent.kind === 'Gateway' && !dump.Gateway.has(parent.key))
       return rules.map(rule => ({
         ...rule,
+        absentParents: absent.map(parent => `Gateway ${parent.key}`),
         hosts: hosts.length > 0 ? hosts : listeners.flatMap(({ hostname }) => hostname ?? []),
         unknownFields: [...unknownFieldsOf(dump, kind, key), ...ofGateways],
       }))
@@ -32,6 +36,7 @@ export const listRouteRules = (dump: Dump): RouteRule[] => [
   ...[...dump.Route].map(([key, route]) => ({
     ...route,
     middlewares: [],
+    absentParents: [],
     unknownFields: unknownFieldsOf(dump, 'Route', key),
   })),
   ...listTraefikRules(dump),
@@ -45,6 +50,7 @@ export function listTraefikRules(dump: Dump): RouteRule[] {
       followBackends(dump, backends).flatMap(target => {
         const own = {
           ...target,
+          absentParents: inherited.absentParents,
           hosts: hosts.length > 0 ? hosts : inherited.hosts,
           middlewares: [...middlewares, ...target.middlewares],
           unknownFields: [...inherited.unknownFields, ...target.unknownFields],
@@ -67,10 +73,8 @@ function followParents(dump: Dump, route: string) {
   return {
     hosts: rules.flatMap(rule => rule.hosts),
     middlewares: rules.flatMap(rule => rule.middlewares),
-    unknownFields: [
-      ...[...keys].flatMap(key => unknownFieldsOf(dump, 'IngressRoute', key)),
-      ...(routes.includes(undefined) ? [`IngressRoute ${route} (spec.parentRefs)`] : []),
-    ],
+    unknownFields: [...keys].flatMap(key => unknownFieldsOf(dump, 'IngressRoute', key)),
+    absentParents: [...keys].filter(key => !dump.IngressRoute.has(key)).map(key => `IngressRoute ${key}`),
     isOnlyPath: rules.length < keys.size && routes.every(each => !each || each.parents.length <= 1),
   }
 }
@@ -78,14 +82,14 @@ function followParents(dump: Dump, route: string) {
 /** The Services behind these backends, through any TraefikService. */
 function followBackends(dump: Dump, backends: ObjectOf<'TraefikService'>['backends']) {
   const queue = backends.map(backend => ({ ...backend, unknownFields: [] as string[] }))
-  const targets: Omit<RouteRule, 'hosts'>[] = []
+  const targets: Omit<RouteRule, 'hosts' | 'absentParents'>[] = []
   const visited = new Set<string>()
   for (const { key, isService, ...path } of queue) {
     const next = dump.TraefikService.get(key)
     if (isService) targets.push({ ...path, services: [key] })
     else if (!next) {
       const services = [...dump.Service.keys()].filter(each => each.split('/')[0] === key.split('/')[0])
-      targets.push({ ...path, services, lacksTraefikService: true })
+      targets.push({ ...path, services, absentBackend: `TraefikService ${key}` })
     } else if (!visited.has(key)) {
       visited.add(key)
       const unknownFields = [...path.unknownFields, ...unknownFieldsOf(dump, 'TraefikService', key)]

@@ -100,6 +100,7 @@ export type Caveat =
   | 'interfaces'
   | 'peers'
   | 'unknown-field'
+  | 'absent-object'
   | 'node-address'
   | 'plugin'
   | 'plugin-standby'

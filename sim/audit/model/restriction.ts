@@ -1,5 +1,5 @@
 /** Something on a request's way in that may keep it from reaching a workload. */
-export type Restriction = AnnouncingNodes | NodeAddresses | LocalPods | UnsureTakeover | UnknownFields
+export type Restriction = AnnouncingNodes | NodeAddresses | LocalPods | UnsureTakeover | UnknownFields | AbsentObject
 
 interface Sourced {
   /** The objects, fields and labels that it comes from, as the report names them. */
@@ -42,6 +42,13 @@ interface UnknownFields extends Sourced {
   readonly kind: 'unknown-field'
 }
 
+/** Another object names it, and the dump lacks it: either it was not exported, or it no longer exists. */
+interface AbsentObject extends Sourced {
+  readonly kind: 'absent-object'
+  /** It is the pool of the address, so the dump may not show which nodes announce that address. */
+  readonly isPool?: boolean
+}
+
 /** An address that no node announces today is not surely lost with a site. */
 export const announcedBy = (nodes: readonly string[], sources: readonly string[], isSure = true): AnnouncingNodes => ({
   kind: 'announcement',
@@ -54,6 +61,7 @@ export function isMet(restriction: Restriction, lostNodes: ReadonlySet<string>):
   const isLost = (node: string) => lostNodes.has(node)
   switch (restriction.kind) {
     case 'unknown-field':
+    case 'absent-object':
       return true
     case 'announcement':
       return restriction.nodes.every(isLost)
@@ -69,6 +77,8 @@ export function isMet(restriction: Restriction, lostNodes: ReadonlySet<string>):
 export const countLostAddresses = ({ owners }: NodeAddresses, lostNodes: ReadonlySet<string>) =>
   owners.filter(nodes => nodes.length > 0 && nodes.every(node => lostNodes.has(node))).length
 
-/** Once it is met, an address may be lost. The other kinds only name a setting that the audit cannot weigh. */
-export const threatensAddress = ({ kind }: Restriction) =>
-  ['announcement', 'node-address', 'local-policy', 'memberlist'].includes(kind)
+/** Whether an address may be lost once it is met. The others only name something that the audit cannot weigh. */
+export function threatensAddress(restriction: Restriction): boolean {
+  if (restriction.kind === 'absent-object') return restriction.isPool === true
+  return ['announcement', 'node-address', 'local-policy', 'memberlist'].includes(restriction.kind)
+}

@@ -220,7 +220,7 @@ type DataSign =
 /** Objects that can make a verdict worse, although no other object names them. */
 export type UnseenKind = 'validating-webhooks' | 'mutating-webhooks' | 'routes' | 'advertisements'
 
-/** What a dump refers to and lacks. `kinds` has the names that kubectl gives them. */
+/** What a dump provably lacks. `kinds` has the names that kubectl gives them. */
 export type Missing = Readonly<Record<'namespaces' | 'kinds', readonly string[]>>
 
 export interface Cluster {
@@ -242,8 +242,6 @@ export interface Cluster {
   readonly webhooks: readonly Webhook[]
   /** One link to each Service, which settings that the dump lacks may name. */
   readonly services: readonly Link[]
-  /** The Services that have Endpoints in the dump, and that it lacks. */
-  readonly absentServices: readonly string[]
   /** The nodes that run pods of the dump, and that it lacks. */
   readonly absentNodes: readonly string[]
   /** One of them runs a part of the control plane, whose votes therefore cannot be counted. */

@@ -273,7 +273,13 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
   'unknown-field': {
     check: 'Cherchez, dans le réglage que nomme le verdict, s’il appelle un service ou s’il restreint les nœuds.',
     short: 'selon un réglage que l’audit ne sait pas lire',
-    text: 'Sur son chemin d’entrée, un champ est inconnu de l’audit, ou un Middleware manque dans l’export.',
+    text: 'Sur son chemin d’entrée, un champ est inconnu de l’audit, ou un Middleware est défini hors de Kubernetes.',
+  },
+  'absent-object': {
+    check:
+      'Cherchez dans le cluster l’objet que nomme le verdict. S’il existe, ajoutez-le à l’export. S’il a été supprimé, retirez ou corrigez ce qui le nomme encore.',
+    short: 'selon un objet non exporté ou supprimé',
+    text: 'Son chemin d’entrée nomme un objet absent de l’export : soit il n’a pas été exporté, soit il n’existe pas dans le cluster.',
   },
   'node-address': {
     check:

@@ -104,8 +104,6 @@ export function listNotes(setups: readonly Setup[], zones: readonly ZoneReport[]
       'L’export ne contient aucun pod : seul le control plane est évalué. Exportez aussi les pods de tous les namespaces.',
     uncalledStores.length &&
       `Aucun client trouvé pour ${shortListText(uncalledStores, MAX_WORKLOAD_NAMES)} : une application qui a cette adresse dans son image peut être verte à tort.`,
-    cluster.absentServices.length &&
-      `L’export a les Endpoints de ${shortListText(cluster.absentServices, MAX_WORKLOAD_NAMES)}, sans Service. Exportez aussi services.`,
     cluster.hasPods && !cluster.missing && 'Hypothèse : l’export couvre tous les namespaces.',
     isLoadBalancerAssumed(setup) && 'Hypothèse : le load balancer de l’API survit à la perte de chaque site.',
     partlyLostAddresses.length &&

@@ -93,6 +93,7 @@ function amend(text: Text, finding: Finding<LaterFinding>, before: Conclusion, a
     case 'memberlist':
     case 'interfaces':
     case 'peers':
+    case 'absent-object':
     case 'unknown-field': {
       const sources = shortListText(finding.sources, MAX_SOURCES_NAMED)
       const { short, text: sentence } = finding.caveats ? CAVEATS[finding.kind] : UNANNOUNCED

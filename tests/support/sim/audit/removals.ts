@@ -20,15 +20,15 @@ type NamedDump = readonly [name: string, items: Item[]]
 
 const ANSWERS = { etcd: 'stacked', loadBalancer: 'redundant', storageSurvives: true } as const
 
-/** Whether each application is safe without each site. Empty if the dump lacks nodes or listed Services. */
+/** Whether each application is safe without each site. Empty if the dump lacks nodes, or all its Services. */
 export function verdictsOf(items: object[]): Map<string, boolean> {
   const setup = setupOf(items, ANSWERS)
   const { zones } = auditCluster(setup)
-  const { absentNodes, absentServices } = setup.cluster
+  const { absentNodes, missing } = setup.cluster
   const lines = zones.flatMap(({ zone, applications }) =>
     applications.map(line => [`${line.namespace}/${line.name} without ${zone}`, isSafe(line)] as const),
   )
-  return new Map(absentNodes.length + absentServices.length === 0 ? lines : [])
+  return new Map(absentNodes.length === 0 && !missing?.kinds.includes('services') ? lines : [])
 }
 
 export function listGreener(items: Item[], removals: Iterable<Item>): string[] {

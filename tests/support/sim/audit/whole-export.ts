@@ -119,6 +119,73 @@ export const UNUSED: Readonly<Record<string, object[]>> = {
   ],
 }
 
+const toWeb = { defaultBackend: { service: web[0] } }
+const gatewayRoute = (kind: string, name: string, parent: object, rule = {}) =>
+  object(kind, `production/${name}`, { spec: { parentRefs: [parent], rules: [{ backendRefs: web, ...rule }] } })
+const traefikRoute = (name: string, rule: object, spec = {}) =>
+  object('IngressRoute', `production/${name}`, { spec: { routes: [{ services: web, ...rule }], ...spec } })
+const annotated = (target: object, annotations: object) => extend(target, 'metadata', { annotations })
+const gone = { name: 'gone' }
+
+/** Objects that name one that was deleted. Each has the name by which the doubt on `web` calls it, if it raises one. */
+export const LEFTOVERS: Readonly<Record<string, { objects: object[]; absent?: string }>> = {
+  'an HTTPRoute of a Gateway': { objects: [gatewayRoute('HTTPRoute', 'old', gone)], absent: 'Gateway production/gone' },
+  'a TCPRoute of a Gateway in a deleted namespace': {
+    objects: [gatewayRoute('TCPRoute', 'old', { ...gone, namespace: 'deleted' })],
+    absent: 'Gateway deleted/gone',
+  },
+  'an Ingress with a Middleware': {
+    objects: [
+      annotated(object('Ingress', 'production/guarded', { spec: toWeb }), {
+        'traefik.ingress.kubernetes.io/router.middlewares': 'production-gone@kubernetescrd',
+      }),
+    ],
+    absent: 'Middleware production-gone@kubernetescrd',
+  },
+  'an IngressRoute with a Middleware': {
+    objects: [traefikRoute('guarded', { middlewares: [gone] })],
+    absent: 'Middleware production/gone',
+  },
+  'an IngressRoute to a TraefikService': {
+    objects: [traefikRoute('split', { services: [{ ...gone, kind: 'TraefikService' }] })],
+    absent: 'TraefikService production/gone',
+  },
+  'an IngressRoute with a parent': {
+    objects: [traefikRoute('child', {}, { parentRefs: [gone] })],
+    absent: 'IngressRoute production/gone',
+  },
+  'a Service of a pool': {
+    objects: [
+      ...speakers,
+      annotated(service('outer', { app: 'web' }, { type: 'LoadBalancer' }), { 'metallb.io/address-pool': 'gone' }),
+    ],
+    absent: 'IPAddressPool gone',
+  },
+  'the Endpoints of a Service': { objects: [endpoints('gone', ['web-0'])], absent: 'Service production/gone' },
+  'an advertisement of a pool': {
+    objects: [object('L2Advertisement', 'edge/old', { spec: { ipAddressPools: ['older'] } })],
+  },
+  'an Ingress of a class': {
+    objects: [
+      ...installed('haproxy-ingress', { 'app.kubernetes.io/name': 'haproxy-ingress' }),
+      ...installed('kong', { 'app.kubernetes.io/name': 'kong' }),
+      object('Ingress', 'production/classed', { spec: { ...toWeb, ingressClassName: 'gone' } }),
+    ],
+  },
+  'an Ingress to a Service': {
+    objects: [object('Ingress', 'edge/old', { spec: { defaultBackend: { service: gone } } })],
+  },
+  'a chain of a Middleware, which no route uses': {
+    objects: [object('Middleware', 'edge/chain', { spec: { chain: { middlewares: [gone] } } })],
+  },
+}
+
+/** About a quarter of the `LEFTOVERS`, by name. */
+export function drawLeftovers(seed: number): string[] {
+  const random = streamOf(createRandom(seed), 'leftovers')
+  return Object.keys(LEFTOVERS).filter(() => randomInt(random, 4) === 0)
+}
+
 /** The whole export of a cluster with only its DNS and `web`, and so with few kinds of object. */
 export const BARE_EXPORT = [
   ...NODES,
