@@ -145,7 +145,7 @@ export function findEntries(inventory: Inventory) {
     const own = proxiesWhere(({ traits }) => routers.includes(traits[ROUTER_LABEL]))
     publish(services, linksTo('router', own))
   }
-  const used = new Set([...entries.values()].flat().flatMap(link => link.backends))
+  const used = new Set([...entries.values()].flat().flatMap(link => (link.isCertain ? link.backends : [])))
   /** A kind of which the dump has no object may not have been exported. */
   function hasUnseenRoutes(proxy: number): boolean {
     const { traits } = workloads[proxy]
