@@ -4,7 +4,7 @@ import type { HiddenTarget } from '../products/protocols.ts'
 import type { Kind, ObjectOf } from './objects.ts'
 
 export interface ServiceAddress {
-  /** `namespace/name`. One that the dump lacks, with its Endpoints, ends with a star after what is known of those two. */
+  /** `namespace/name`. If the dump lacks both it and its Endpoints, a star follows what is known of that name. */
   readonly service: string
   /** Set for a name such as `db-0.db`, which leads to one pod of a headless Service. */
   readonly pod?: string
