@@ -137,15 +137,15 @@ export function findEntries(inventory: Inventory) {
     })
     publish(services, links)
   }
-  for (const { services, lacksTraefikService } of listTraefikRules(dump)) {
-    if (lacksTraefikService) unseen.push(...linksTo('traefik'))
+  for (const { services, absentBackend } of listTraefikRules(dump)) {
+    if (absentBackend) unseen.push(...linksTo('traefik'))
     else publish(services, linksTo('traefik'))
   }
   for (const { services, routers } of dump.Route.values()) {
     const own = proxiesWhere(({ traits }) => routers.includes(traits[ROUTER_LABEL]))
     publish(services, linksTo('router', own))
   }
-  const used = new Set([...entries.values()].flat().flatMap(link => link.backends))
+  const used = new Set([...entries.values()].flat().flatMap(link => (link.isCertain ? link.backends : [])))
   /** A kind of which the dump has no object may not have been exported. */
   function hasUnseenRoutes(proxy: number): boolean {
     const { traits } = workloads[proxy]

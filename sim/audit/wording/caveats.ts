@@ -248,6 +248,12 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
     short: 'si un autre site annonce son adresse',
     text: 'L’export ne montre aucun nœud d’un autre site qui annonce son adresse à coup sûr.',
   },
+  'local-policy': {
+    check:
+      'Avec externalTrafficPolicy à Local, gardez sur chaque site un pod sur un nœud qui reçoit le trafic du Service. Sinon, passez ce réglage à Cluster.',
+    short: 'si un pod tourne sur un nœud qui reçoit son trafic',
+    text: 'Avec externalTrafficPolicy à Local, un nœud ne sert que ses propres pods. Après la perte, ceux du Service peuvent tous être sur des nœuds que le trafic n’atteint pas.',
+  },
   'memberlist': {
     check: 'Activez memberlist sur les speakers de MetalLB, pour qu’un autre nœud reprenne l’adresse.',
     short: 'sans memberlist, son adresse peut rester sur un nœud perdu',
@@ -267,12 +273,19 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
   'unknown-field': {
     check: 'Cherchez, dans le réglage que nomme le verdict, s’il appelle un service ou s’il restreint les nœuds.',
     short: 'selon un réglage que l’audit ne sait pas lire',
-    text: 'Sur son chemin d’entrée, un champ est inconnu de l’audit, ou un Middleware manque dans l’export.',
+    text: 'Sur son chemin d’entrée, un champ est inconnu de l’audit, ou un Middleware est défini hors de Kubernetes.',
+  },
+  'absent-object': {
+    check:
+      'Cherchez dans le cluster l’objet que nomme le verdict. S’il existe, ajoutez-le à l’export. S’il a été supprimé, retirez ou corrigez ce qui le nomme encore.',
+    short: 'selon un objet non exporté ou supprimé',
+    text: 'Son chemin d’entrée nomme un objet absent de l’export : soit il n’a pas été exporté, soit il n’existe pas dans le cluster.',
   },
   'node-address': {
-    check: 'Remplacez l’adresse du nœud par le nom d’un Service, ou par une adresse qui bascule.',
+    check:
+      'Remplacez l’adresse du nœud par une adresse qui bascule ou, pour un appel interne au cluster, par le nom d’un Service.',
     short: 'passe par un nœud perdu',
-    text: 'Un de ses réglages, ou son Service, utilise l’adresse d’un nœud de ce site, qui ne suit aucun pod.',
+    text: 'Un de ses réglages, ou son chemin d’entrée, utilise l’adresse d’un nœud de ce site, qui ne suit aucun pod.',
   },
   'plugin': {
     check: 'Exportez aussi clusters.postgresql.cnpg.io, et vérifiez que chaque plugin de la base répond sans ce site.',
@@ -301,7 +314,7 @@ export const CAVEATS: Readonly<Record<Caveat, CaveatText>> = {
   'ingress': {
     check: 'Cherchez ce que publie cet ingress. S’il a des Ingress ou des routes, ajoutez-les à l’export.',
     short: 'si l’ingress perdu ne la publie pas',
-    text: 'Un ingress est interrompu, et l’export ne montre pas tout ce qu’il publie.',
+    text: 'Un ingress perd ses pods ou risque de perdre son adresse, et l’export ne montre pas tout ce qu’il publie.',
   },
   'webhook': {
     short: 'selon un webhook',
