@@ -27,6 +27,11 @@ it('finds words that are typed with a hyphen, if they follow each other', () => 
   expect(anchorsFor('quorum-lien')).toEqual([])
 })
 
+it.each(['quorum', 'snapshot', 'lien', 'témoin'])('finds « %s » from its plural', word => {
+  expect(find(word)).not.toEqual([])
+  expect(find(`${word}s`)).toEqual(find(word))
+})
+
 it('searches the code of the summary, and leads to its section', () => {
   expect(find('snapshot')).toMatchObject([{ id: 'fiche-1-1', title: 'Fiche · Sauvegarder' }])
 })

@@ -1,7 +1,7 @@
 /** Searches the talk's text, the summary and the glossary. */
 import type { Section } from 'virtual:deck-reading'
 import { textOf } from '../../core/article/markup.ts'
-import { findMatches, normalizeForSearch, positionsOf } from '../../core/article/normalize.ts'
+import { findMatches, normalizeForSearch, spansOf } from '../../core/article/normalize.ts'
 import { blockText } from '../../core/article/reading-time.ts'
 import { anchorOf, sections, terms } from './reading.ts'
 import { sectionAnchorOf, summarySheets } from './summary/parts.ts'
@@ -22,7 +22,7 @@ export function search(searchTerms: readonly string[]): SearchResult[] {
   if (searchTerms.length === 0) return []
   const matches = (text: string) => {
     const normalized = normalizeForSearch(text)
-    return searchTerms.every(word => positionsOf(word, normalized).length > 0)
+    return searchTerms.every(word => spansOf(word, normalized).length > 0)
   }
   const definitions = terms
     .filter(({ term, english }) => matches(`${term} ${english}`))

@@ -18,6 +18,11 @@ describe('search', () => {
     ['aaa', 'aa', ['aa']],
     ['rien', 'tout', []],
     ['ab-cd', 'ab-c cd', ['ab-cd']],
+    ['une élection, des élections', 'élections', ['élection', 'élections']],
+    ['le journal du sous-réseau', 'journaux sous-réseaux', ['journal', 'sous-réseau']],
+    ['une VM, un Ingress, sa policy', 'VMs ingresses policies', ['VM', 'Ingress', 'policy']],
+    ['accepter un accès', 'accès', ['accès']],
+    ['ça casse, en cas de panne', 'cas', ['cas', 'cas']],
     ['💥 panne', 'panne', ['panne']],
   ])('in the text %j, the query %j matches %j', (text, query, expectedMatches) => {
     expect(findMatches(text, searchTermsOf(query)).map(({ from, to }) => text.slice(from, to))).toEqual(expectedMatches)

@@ -37,26 +37,49 @@ export function searchTermsOf(query: string): string[] {
     .filter(term => term !== '')
 }
 
-/**
- * Where a search term starts a word of a normalized text, so that « lien » does not find « client ». « split-brain »
- * also finds « split brain ».
- */
-export function positionsOf(term: string, normalized: string): number[] {
-  const [words, text] = [term, normalized].map(each => each.replaceAll(/(?<=\p{L})-/gu, ' '))
-  const positions: number[] = []
-  for (let i = text.indexOf(words); i >= 0; i = text.indexOf(words, i + 1))
-    if (i === 0 || !/^\p{L}{2}/u.test(text.slice(i - 1, i + 1))) positions.push(i)
-  return positions
+/** The regular plurals of French and of English. « VMs » has a singular, whereas « cas » is no plural of « ça ». */
+const PLURAL_ENDINGS = [
+  { plural: /(?<=...|.[^aeiou])[sx]$/, singular: '' },
+  { plural: /(?<=..)aux$/, singular: 'al' },
+  { plural: /(?<=..)ies$/, singular: 'y' },
+  { plural: /(?<=ss|ch)es$/, singular: '' },
+]
+
+interface Span {
+  from: number
+  to: number
 }
 
-export function findMatches(text: string, searchTerms: readonly string[]): { from: number; to: number }[] {
+/**
+ * Where a search term starts a word of a normalized text, so that « lien » does not find « client ». « split-brain »
+ * also finds « split brain ». A plural also finds its singular, but only as a whole word, so that « accès » does not
+ * find « accepter ».
+ */
+export function spansOf(term: string, normalized: string): Span[] {
+  const [words, text] = [term, normalized].map(each => each.replaceAll(/(?<=\p{L})-/gu, ' '))
+  const endsWord = ({ to }: Span) => !/\p{L}/u.test(text.charAt(to))
+  const singularSpans = singularsOf(words).flatMap(singular => wordStartsOf(singular, text))
+  return [...wordStartsOf(words, text), ...singularSpans.filter(endsWord)]
+}
+
+const singularsOf = (word: string) =>
+  PLURAL_ENDINGS.filter(({ plural }) => plural.test(word)).map(({ plural, singular }) => word.replace(plural, singular))
+
+function wordStartsOf(words: string, text: string): Span[] {
+  const spans: Span[] = []
+  for (let i = text.indexOf(words); i >= 0; i = text.indexOf(words, i + 1))
+    if (i === 0 || !/^\p{L}{2}/u.test(text.slice(i - 1, i + 1))) spans.push({ from: i, to: i + words.length })
+  return spans
+}
+
+export function findMatches(text: string, searchTerms: readonly string[]): Span[] {
   const { text: normalized, offsets } = normalizeWithOffsets(text)
-  const matches: { from: number; to: number }[] = []
+  const matches: Span[] = []
   for (const term of searchTerms) {
-    for (const i of positionsOf(term, normalized)) matches.push({ from: offsets[i], to: offsets[i + term.length] })
+    for (const { from, to } of spansOf(term, normalized)) matches.push({ from: offsets[from], to: offsets[to] })
   }
   matches.sort((a, b) => a.from - b.from || a.to - b.to)
-  const merged: { from: number; to: number }[] = []
+  const merged: Span[] = []
   for (const { from, to } of matches) {
     const last = merged.at(-1)
     if (last && from <= last.to) last.to = Math.max(last.to, to)
