@@ -33,8 +33,10 @@ const {
   () => frame.at,
 )
 
-const card = useCard(() => ({ renderer, run: lab.run(), frame }))
-const variantCard = useCard(() => variantFrame.value && { renderer, run: variantRun(), frame: variantFrame.value })
+const { card } = useCard(() => ({ renderer, run: lab.run(), frame }))
+const { card: variantCard } = useCard(
+  () => variantFrame.value && { renderer, run: variantRun(), frame: variantFrame.value },
+)
 const sides = computed(() => [
   { label: 'Cluster d’origine', frame, verdict: card.value!.verdict },
   ...(variantFrame.value

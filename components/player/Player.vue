@@ -116,7 +116,7 @@ const withConsoleAdvice = (card: Card): Card =>
       class="player-verdict"
       v-bind="$slots.offer ? withConsoleAdvice(interaction.banner) : interaction.banner"
       :mobile="isPhone"
-      @repair="applyRepair(controller, $event)"
+      @repair="applyRepair(controller, interaction.confirmRepair())"
     />
     <div
       class="stage-row"

@@ -16,7 +16,7 @@ const { verdict, next, repair } = defineProps<{
   /** Mobile layout, with the headline on its own line. */
   mobile?: boolean
 }>()
-defineEmits<{ repair: [repair: Repair] }>()
+const emit = defineEmits<{ repair: [] }>()
 
 const parts = computed(() => verdictParts(verdict))
 /** Characters that fit on the narrowest phone. */
@@ -29,6 +29,15 @@ const isLong = computed(
     parts.value.detail.length + next.length > MAX_DETAIL_LENGTH,
 )
 const TONE_SYMBOLS = { good: '✓', waiting: '…', bad: '✕' } as const
+
+/** A press may bring up a warning. The rest of a double click, or a key that is held, comes before it can be read. */
+function press({ detail: clickCount }: MouseEvent): void {
+  if (clickCount <= 1) emit('repair')
+}
+
+function ignoreHeldKey(event: KeyboardEvent): void {
+  if (event.repeat) event.preventDefault()
+}
 </script>
 
 <template>
@@ -40,7 +49,14 @@ const TONE_SYMBOLS = { good: '✓', waiting: '…', bad: '✕' } as const
         ><span v-if="parts.detail" class="rest">{{ ` ${parts.detail}` }}</span></strong
       ><span class="outlook">{{ next && ` ${next}` }}</span></span
     >
-    <button v-if="repair" type="button" class="advice" @pointerdown.prevent @click="$emit('repair', repair)">
+    <button
+      v-if="repair"
+      type="button"
+      class="advice"
+      @pointerdown.prevent
+      @keydown.enter="ignoreHeldKey"
+      @click="press"
+    >
       {{ repairText(repair) }}
     </button>
     <ScenarioLink v-else-if="link" class="advice" v-bind="link" />

@@ -51,7 +51,7 @@ export function useInteraction(context: () => InteractionContext) {
   })
 
   /** Only the lab shows it. The replay has a card of its own, and the article a status line. */
-  const banner = useCard(() => {
+  const { card: banner, confirmRepair } = useCard(() => {
     const { layout, renderer, controller, frame } = context()
     return layout === 'page' || layout === 'phone' ? { renderer, run: controller.run(), frame } : null
   })
@@ -156,6 +156,7 @@ export function useInteraction(context: () => InteractionContext) {
     close,
     choose,
     banner,
+    confirmRepair,
     spokenVerdict,
   }
 }

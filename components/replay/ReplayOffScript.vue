@@ -13,7 +13,7 @@ const RunShare = defineAsyncComponent(() => import('../share/RunShare.vue'))
 const { controller } = defineProps<{ controller: SlideRun<unknown> }>()
 
 const renderer = useRenderer(() => controller.world, reportError)
-const banner = useCard(() => {
+const { card: banner, confirmRepair } = useCard(() => {
   const frame = controller.frame.value
   return renderer.value && frame && { renderer: renderer.value, run: controller.run(), frame }
 })
@@ -22,7 +22,7 @@ const isSharing = shallowRef(false)
 
 <template>
   <div class="replay-card outcome">
-    <VerdictLine v-if="banner" v-bind="banner" @repair="applyRepair(controller, $event)" />
+    <VerdictLine v-if="banner" v-bind="banner" @repair="applyRepair(controller, confirmRepair())" />
     <div class="actions">
       <button type="button" class="replay-button" @pointerdown.prevent @click="isSharing = true">Partager</button>
       <LabLink class="replay-button" :controller="controller">Labo</LabLink>

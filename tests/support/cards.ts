@@ -3,6 +3,7 @@ import { cardOf, repairText, type Card } from '../../components/player/card/card
 import { forecastOf, isFresh, needsRepair, type Forecast } from '../../components/player/card/forecast.ts'
 import { earlierLossOf, withoutPastLosses } from '../../components/player/card/past-losses.ts'
 import { findRepair } from '../../components/player/card/repair.ts'
+import { resultOf } from '../../components/player/card/result-of.ts'
 import type { Repair } from '../../components/player/card/steps.ts'
 import { faultsOf } from '../../components/player/intervention.ts'
 import { verdictText } from '../../components/player/verdict-text.ts'
@@ -41,10 +42,3 @@ export function repairOf(renderer: AnyRenderer, engine: Engine): Repair | null {
 
 export const cardText = ({ verdict, next, repair = [] }: Card) =>
   [verdictText(verdict), next, repairText(repair)].filter(Boolean).join(' ').replace(/\s/g, ' ')
-
-function resultOf<T>(work: Generator<void, T>): T {
-  for (;;) {
-    const step = work.next()
-    if (step.done) return step.value
-  }
-}

@@ -7,7 +7,7 @@ import { listText } from '../../scene/topology/labels.ts'
 import { actionsUntil, hadNoIntervention, isBeingRepaired, isFault } from '../intervention.ts'
 import { verdictText } from '../verdict-text.ts'
 import { Level, needsRepair, type Forecast } from './forecast.ts'
-import type { Recommendation } from './repair.ts'
+import { costOf, type Recommendation } from './repair.ts'
 import type { Repair } from './steps.ts'
 
 export interface Card {
@@ -93,10 +93,11 @@ function troubleText({ outcome, level }: Forecast): string {
 function withRepair(
   { writeNoun = WRITE_NOUN, countText = String }: AnyRenderer,
   verdict: Verdict,
-  { repair, lostCount, erasedCount, isEnough }: Recommendation,
+  recommendation: Recommendation,
   showsCount: boolean,
 ): Card {
-  const count = Math.max(lostCount, erasedCount)
+  const { repair, erasedCount, isEnough } = recommendation
+  const count = costOf(recommendation)
   // What is lost but not erased is on a disk that is out of reach.
   const lossText = (writes: string) =>
     erasedCount === count

@@ -20,6 +20,9 @@ export interface Recommendation {
   readonly isPeak?: true
 }
 
+/** The number that the card announces. */
+export const costOf = ({ lostCount, erasedCount }: Recommendation) => Math.max(lostCount, erasedCount)
+
 interface Trial extends Recommendation {
   readonly forecast: Forecast
 }
@@ -65,6 +68,25 @@ export function* findRepair(
   // Its brokers also stop by themselves if they start without a controller.
   const restarted = yield* trialOf(candidates.allRepairs())
   return restarted && isHarmless(renderer, restarted) && (yield* canBeCuredAfter(restarted.forecast)) ? restarted : null
+}
+
+/**
+ * Tries a repair that was found at another instant. A press applies its steps until the world refuses one, so the
+ * trial does the same. Null if the world refuses the first.
+ */
+export function* retryRepair(
+  renderer: AnyRenderer,
+  origin: Engine,
+  waiting: Forecast,
+  repair: Repair,
+  earlierLoss: () => number,
+): Generator<void, Recommendation | null> {
+  const { trialOf } = trialsFrom(renderer, origin, waiting, earlierLoss)
+  for (let stepCount = repair.length; stepCount > 0; stepCount--) {
+    const trial = yield* trialOf(repair.slice(0, stepCount))
+    if (trial) return trial
+  }
+  return null
 }
 
 function trialsFrom(renderer: AnyRenderer, origin: Engine, waiting: Forecast, earlierLoss: () => number) {

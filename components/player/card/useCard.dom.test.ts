@@ -9,13 +9,16 @@ import { useCard } from './useCard.ts'
 
 afterEach(() => vi.useRealTimers())
 
-async function showCard(id: string, choice?: string) {
-  const { world, scenario, renderer, cue } = await (choice ? frozenOutcome(id, choice) : frozenStart(id, 0))
+/** @param start a cue, or the name of a choice */
+async function showCard(id: string, start: number | string = 0) {
+  const { world, scenario, renderer, cue } = await (typeof start === 'string'
+    ? frozenOutcome(id, start)
+    : frozenStart(id, start))
   vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] })
   const story = openRun(world, scenario)
   const shown = shallowRef({ renderer, run: story, frame: frameAt(story, cueInstant(story, cue)) })
   const scope = effectScope()
-  const card = scope.run(() => useCard(() => shown.value))!
+  const { card, confirmRepair } = scope.run(() => useCard(() => shown.value))!
   async function play(seconds: number, action?: Action) {
     const { run: before, frame } = shown.value
     const at = frame.at + seconds * SECOND
@@ -24,7 +27,7 @@ async function showCard(id: string, choice?: string) {
     await nextTick()
   }
   vi.runAllTimers()
-  return { scope, play, tone: () => card.value!.verdict.tone, text: () => cardText(card.value!) }
+  return { scope, play, confirmRepair, tone: () => card.value!.verdict.tone, text: () => cardText(card.value!) }
 }
 
 it('searches between frames, and is not green until it knows what a failure leads to', async () => {
@@ -62,6 +65,46 @@ it('warns as soon as a repair starts to cost writes, before the picture counts a
   await play(15)
   vi.runAllTimers()
   expect(text()).toContain('efface')
+})
+
+const LOSE_C = { type: 'lose-site', site: 'C' }
+
+it.each([
+  ['cut-link-cured', 1, LOSE_C, 20],
+  ['two-clusters-probe', 0, { type: 'cut', from: 'A', to: 'B' }, 5],
+])('%s: answers a press with a warning if the repair has begun to lose writes', async (id, cue, fault, seconds) => {
+  const { play, text, confirmRepair } = await showCard(id, cue)
+  await play(0, fault)
+  await play(seconds)
+  vi.runAllTimers()
+  // This starts a search, which is still under way at the press and finds no loss.
+  await play(2)
+  await play(30)
+  expect(text()).toMatch(/^(?!.*efface).*Rétablir/)
+  expect(confirmRepair()).toEqual([])
+  expect(text()).toMatch(/efface \d/)
+  vi.runAllTimers()
+  expect(text()).toMatch(/efface \d/)
+  expect(confirmRepair()).not.toEqual([])
+})
+
+it('accepts a press on a repair that still loses nothing', async () => {
+  const { play, confirmRepair } = await showCard('cut-link-cured', 1)
+  await play(0, LOSE_C)
+  await play(10)
+  vi.runAllTimers()
+  await play(5)
+  expect(confirmRepair().map(({ action }) => action.type)).toEqual(['restore-site', 'heal'])
+})
+
+it('accepts a press on a warning whose number has grown', async () => {
+  const { play, text, confirmRepair } = await showCard('two-clusters-probe')
+  await play(0, { type: 'cut', from: 'A', to: 'B' })
+  await play(30)
+  vi.runAllTimers()
+  await play(90)
+  expect(text()).toContain('efface 81 ')
+  expect(confirmRepair()).toHaveLength(1)
 })
 
 it('gives the number of a cost that goes up and down only while the run is paused', async () => {

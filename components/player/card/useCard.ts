@@ -2,13 +2,15 @@
 import { computed, onScopeDispose, shallowRef, watch, type ComputedRef } from 'vue'
 import { clamp } from '@vueuse/core'
 import type { Micros } from '../../../sim/ui/numbers.ts'
-import { engineAt, type Frame, type Run } from '../../../sim/ui/run.ts'
+import { actionTimeOf, engineAt, type Frame, type Run } from '../../../sim/ui/run.ts'
 import type { AnyRenderer } from '../../scene/renderer.ts'
 import { actionsUntil, faultsOf } from '../intervention.ts'
 import { cardOf, COST_LIFETIME_MICROS, isCostUnsteady, type Card, type Findings } from './card.ts'
 import { forecastOf, isFresh, needsRepair } from './forecast.ts'
 import { earlierLossOf, withoutPastLosses } from './past-losses.ts'
-import { findRepair } from './repair.ts'
+import { costOf, findRepair, retryRepair, type Recommendation } from './repair.ts'
+import { resultOf } from './result-of.ts'
+import type { Repair } from './steps.ts'
 
 /** A slice takes half a frame: half of the time that the page has just kept for itself, within these bounds. */
 const MIN_SLICE_MS = 8
@@ -22,8 +24,17 @@ interface Shown {
   readonly frame: Frame
 }
 
+interface LiveCard {
+  readonly card: ComputedRef<Card | null>
+  /**
+   * Answers a press on the card's button with the repair to apply. The search lags behind the picture, so a repair
+   * that was announced without loss is tried again. If it now loses writes, the card warns and the answer is empty.
+   */
+  readonly confirmRepair: () => Repair
+}
+
 /** @param shownOf returns null while there is no card to show */
-export function useCard(shownOf: () => Shown | null): ComputedRef<Card | null> {
+export function useCard(shownOf: () => Shown | null): LiveCard {
   const shown = computed(() => {
     const given = shownOf()
     return given && { ...given, renderer: withoutPastLosses(given.renderer, given.run, given.frame.at) }
@@ -49,12 +60,33 @@ export function useCard(shownOf: () => Shown | null): ComputedRef<Card | null> {
   function* updateRepair(current: Shown) {
     const { renderer, run, frame } = current
     const [origin, faults] = [engineAt(run, frame.at), faultsOf(run, frame.at)]
-    searchedStakes = stakesOf(current)
     const earlierLoss = earlierLossOf(renderer, run, frame.at)
-    const recommendation = yield* findRepair(renderer, origin, findings.value.forecast!, faults, earlierLoss)
+    recommend(yield* findRepair(renderer, origin, findings.value.forecast!, faults, earlierLoss), current)
+  }
+
+  function recommend(recommendation: Recommendation | null, searched: Shown): void {
+    const { frame } = searched
+    searchedStakes = stakesOf(searched)
     const peakAt = recommendation?.isPeak ? frame.at : findings.value.peakAt
     findings.value = { ...findings.value, recommendation, searchedAt: frame.at, peakAt }
-    retryAt = frame.at + lifetimeOf(findings.value, current)
+    retryAt = frame.at + lifetimeOf(findings.value, searched)
+  }
+
+  function confirmRepair(): Repair {
+    const { forecast, recommendation } = findings.value
+    if (!shown.value || !forecast || !recommendation) return []
+    const isLossAnnounced = costOf(recommendation) > 0
+    if (isLossAnnounced) return recommendation.repair
+    const { renderer, run, frame } = shown.value
+    const origin = engineAt(run, actionTimeOf(run, frame.at))
+    const earlierLoss = earlierLossOf(renderer, run, frame.at)
+    const retried = resultOf(retryRepair(renderer, origin, forecast, recommendation.repair, earlierLoss))
+    const losesWrites = retried !== null && costOf(retried) > 0
+    if (!losesWrites) return recommendation.repair
+    // A search that is under way started before the press, and would take the warning back.
+    work = null
+    recommend(retried, shown.value)
+    return []
   }
 
   function nextWork(): Generator<void, void> | null {
@@ -91,7 +123,10 @@ export function useCard(shownOf: () => Shown | null): ComputedRef<Card | null> {
   )
   onScopeDispose(() => clearTimeout(timer))
 
-  return computed(() => shown.value && cardOf(shown.value.renderer, shown.value.run, shown.value.frame, findings.value))
+  const card = computed(
+    () => shown.value && cardOf(shown.value.renderer, shown.value.run, shown.value.frame, findings.value),
+  )
+  return { card, confirmRepair }
 }
 
 /** A repair may stop working as the outage goes on, so it is tried again whenever the outage has doubled in age. */

@@ -47,6 +47,8 @@ export interface PlaybackCommands {
   readonly setSpeed: (speed: Speed) => void
   /** Applies an action when `actionTimeOf` says, or exactly at the playhead if `exactly` is set. */
   readonly act: (action: Action, exactly?: boolean) => void
+  /** Applies an action at this instant, wherever the playhead has moved since. */
+  readonly actAt: (action: Action, at: number) => void
   readonly undo: () => void
   readonly setViewOptions: (options: Partial<ViewOptions>) => void
   /** Finds and applies an action that produces the requested outcome, such as a split vote. */
@@ -89,10 +91,14 @@ export function usePlaybackCommands(
   }
 
   function act(action: Action, exactly = false): void {
+    if (!playback.value || !live.value) return
+    captureErrors(() => actAt(action, exactly ? now() : actionTimeOf(run(), now())))
+  }
+
+  function actAt(action: Action, at: number): void {
     const current = playback.value
     if (!current || !live.value) return
     captureErrors(() => {
-      const at = exactly ? now() : actionTimeOf(run(), now())
       const refusalCode = dryRunAction(run(), at, action)
       if (refusalCode) {
         refusal.value = run().world.explainRefusal(refusalCode)
@@ -162,6 +168,7 @@ export function usePlaybackCommands(
   return {
     commitChange,
     act,
+    actAt,
     undo,
     stepEvent,
     skipUntil,
