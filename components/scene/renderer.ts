@@ -164,6 +164,8 @@ export interface Renderer<V, T, A> {
   readonly lossOf: (view: V) => Loss
   /** Whether a running primary holds the only copy of some writes, so that a repair may start to cost them. */
   readonly hasUncopiedWrites?: (view: V) => boolean
+  /** Whether `later` has lost writes that were not made yet in `now`. Absent if no repair can lose such writes. */
+  readonly losesFutureWrites?: (now: V, later: V) => boolean
   /** What the card calls confirmed writes, in the singular and the plural. By default, « écriture confirmée ». */
   readonly writeNoun?: readonly [string, string]
   /** How the picture writes a number of writes, so that the card agrees: « 1 426 ». By default, without a space. */

@@ -49,6 +49,19 @@ it.each([
   expect(scene.textContent).toContain(stated)
 })
 
+it.each([
+  ['cut-link-cured', 1, lose('C'), 50, '1 926 écritures confirmées ou à venir :'],
+  ['cut-link-cured', 1, lose('C'), 240, '1 926 écritures confirmées :'],
+  ['two-clusters-probe', 0, cut('A', 'B'), 120, '303 achats confirmés ou à venir :'],
+  ['two-clusters-probe', 2, lose('A'), 300, 'achats confirmés :'],
+])(
+  '%s: says whether its number counts writes to come, at cue %i after %j and %i s',
+  async (id, cue, fault, seconds, cost) => {
+    const { cardAfter } = play(await frozenStart(id, cue), [0, fault])
+    expect(cardText(cardAfter(seconds))).toContain(cost)
+  },
+)
+
 it('keeps the button of an unclean election once it has shown it', async () => {
   const restoreB = { type: 'restore-site', site: 'B' }
   const { cardAfter } = play(await frozenStart('kafka-two-two', 3), [0, lose('B')], [40, restoreB])

@@ -96,7 +96,7 @@ function withRepair(
   recommendation: Recommendation,
   showsCount: boolean,
 ): Card {
-  const { repair, erasedCount, isEnough } = recommendation
+  const { repair, erasedCount, countsFutureWrites, isEnough } = recommendation
   const count = costOf(recommendation)
   // What is lost but not erased is on a disk that is out of reach.
   const lossText = (writes: string) =>
@@ -107,7 +107,8 @@ function withRepair(
   // Screen readers would otherwise repeat it at each change of the count.
   const spokenNext = count > 0 ? lossText(`des ${writeNoun[1]}`) : otherCaution
   const noun = writeNoun[count > 1 ? 1 : 0]
-  const next = count > 0 && showsCount ? lossText(`${countText(count)} ${noun}`) : spokenNext
+  const counted = `${countText(count)} ${noun}${countsFutureWrites ? ' ou à venir' : ''}`
+  const next = count > 0 && showsCount ? lossText(counted) : spokenNext
   const spoken = `${verdict.spoken ?? verdictText(verdict)} ${spokenNext}`.trim()
   return { verdict: { ...verdict, spoken }, next, repair }
 }

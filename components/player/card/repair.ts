@@ -14,6 +14,8 @@ export interface Recommendation {
   /** What its trial adds to the picture's `Loss`. No write counts as lost if waiting loses as many. */
   readonly lostCount: number
   readonly erasedCount: number
+  /** Some of those writes are not made yet, so the picture counts fewer. */
+  readonly countsFutureWrites?: boolean
   /** False for a first step, after which the card has something else to advise. */
   readonly isEnough: boolean
   /** The same repair loses less after waiting. */
@@ -90,7 +92,8 @@ export function* retryRepair(
 }
 
 function trialsFrom(renderer: AnyRenderer, origin: Engine, waiting: Forecast, earlierLoss: () => number) {
-  const before = renderer.lossOf(viewOf(origin))
+  const view = viewOf(origin)
+  const before = renderer.lossOf(view)
   const trials = new Map<string, Trial>()
 
   /** Null for no step at all, or if the world refuses one. */
@@ -109,6 +112,7 @@ function trialsFrom(renderer: AnyRenderer, origin: Engine, waiting: Forecast, ea
       forecast,
       lostCount: losesMore ? Math.max(0, count - Math.max(before.count, earlierLoss())) : 0,
       erasedCount: erasedCount - before.erasedCount,
+      countsFutureWrites: renderer.losesFutureWrites?.(view, viewOf(forecast.end)),
       isEnough: isCure(forecast, waiting),
     }
     trials.set(key, trial)

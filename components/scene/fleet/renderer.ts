@@ -5,7 +5,7 @@ import type { Renderer } from '../renderer.ts'
 import { menuItemsFor, targetsOf, titleOf, type FleetTarget } from './menu-items.ts'
 import Scene from './FleetScene.vue'
 import { variantsOf } from './comparison.ts'
-import { lossOf, verdictOf } from './verdict.ts'
+import { losesFutureWrites, lossOf, verdictOf } from './verdict.ts'
 import { describeScene } from './labels.ts'
 
 export const renderer: Renderer<FleetView, FleetTarget, FleetAction> = {
@@ -18,5 +18,6 @@ export const renderer: Renderer<FleetView, FleetTarget, FleetAction> = {
   describeScene,
   verdictOf,
   lossOf,
+  losesFutureWrites,
   writeNoun: ['achat confirmé', 'achats confirmés'],
 }

@@ -1,4 +1,5 @@
 /** The status of a fleet, displayed above the scene on pages. */
+import { minBy } from 'es-toolkit/array'
 import { briefText, plural } from '../../../sim/ui/numbers.ts'
 import type { FleetView } from '../../../sim/ui/fleet.ts'
 import type { Loss, Verdict } from '../renderer.ts'
@@ -75,3 +76,10 @@ export const lossOf = ({ data: { lostWrites, erasedWrites } }: FleetView): Loss 
   erasedCount: erasedWrites,
   text: lostWrites > 0 ? plural(lostWrites, 'achat perdu', 'achats perdus') : '',
 })
+
+/** Of two primaries, the one with the older epoch steps down, and erases what only it holds. */
+export function losesFutureWrites({ sites, data }: FleetView, later: FleetView): boolean {
+  const primaries = sites.flatMap(({ holder }) => (holder?.role === 'primary' ? holder : []))
+  const atRisk = minBy(primaries, ({ epoch }) => epoch)?.uncopied ?? 0
+  return later.data.erasedWrites - data.erasedWrites > atRisk
+}

@@ -7,7 +7,7 @@ import { menuItemsFor, targetsOf, type Target } from './menu-items.ts'
 import { describeScene } from './describe.ts'
 import KafkaScene from './KafkaScene.vue'
 import { variantsOf } from './comparison.ts'
-import { isRuledOut, lastResortOf, lossOf, verdictOf } from './verdict.ts'
+import { isRuledOut, lastResortOf, losesFutureWrites, lossOf, verdictOf } from './verdict.ts'
 
 export const renderer: Renderer<KafkaView, Target, KafkaAction> = {
   scene: KafkaScene,
@@ -22,6 +22,7 @@ export const renderer: Renderer<KafkaView, Target, KafkaAction> = {
   variantsOf,
   verdictOf,
   lossOf,
+  losesFutureWrites,
   writeNoun: ['message confirmé', 'messages confirmés'],
   isRuledOut,
   lastResortOf,

@@ -28,6 +28,12 @@ export function lossOf(view: KafkaView): Loss {
   return { count, erasedCount: sumBy(view.partitions, ({ erased }) => erased), text }
 }
 
+/** Messages are numbered in the order in which they are produced. */
+export function losesFutureWrites({ clients }: KafkaView, later: KafkaView): boolean {
+  const lastProduced = Math.max(0, ...clients.flatMap(({ sent }) => sent.map(({ number }) => number)))
+  return later.partitions.some(({ lastLost }) => lastLost.some(number => number > lastProduced))
+}
+
 export function isRuledOut(view: KafkaView, action: KafkaAction): boolean {
   // The controller is about to fence that broker, which changes what an operator can and must do.
   const isAdministration = action.type === 'elect-unclean' || action.type === 'configure'

@@ -8,7 +8,7 @@ import { menuItemsFor, targetsOf, type Target } from './menu-items.ts'
 import { describeScene } from './describe.ts'
 import PlatformScene from './PlatformScene.vue'
 import { variantsOf } from './comparison.ts'
-import { hasUncopiedWrites, lastResortOf, lossOf, verdictOf } from './verdict.ts'
+import { hasUncopiedWrites, lastResortOf, losesFutureWrites, lossOf, verdictOf } from './verdict.ts'
 
 export const renderer: Renderer<PlatformView, Target, PlatformAction> = {
   scene: PlatformScene,
@@ -34,6 +34,7 @@ export const renderer: Renderer<PlatformView, Target, PlatformAction> = {
   verdictOf,
   lossOf,
   hasUncopiedWrites,
+  losesFutureWrites,
   countText,
   lastResortOf,
 }

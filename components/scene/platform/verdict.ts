@@ -32,6 +32,14 @@ export const lossOf = (view: PlatformView): Loss => ({
 export const hasUncopiedWrites = ({ managedDatabase }: PlatformView) =>
   managedDatabase !== undefined && managedDatabase.uncopied > 0 && managedDatabase.primaries.length > 0
 
+export function losesFutureWrites({ managedDatabase, service }: PlatformView, later: PlatformView): boolean {
+  if (!managedDatabase || !service) return false
+  const newlyLost = later.service!.lost - service.lost
+  // Beside a new primary, the writes of the former one already count as lost.
+  const atRisk = managedDatabase.primaries.length > 1 ? 0 : managedDatabase.uncopied
+  return newlyLost > atRisk
+}
+
 export function lastResortOf({ store }: PlatformView): LastResort | undefined {
   if (store?.isSplit) return { text: 'Un opérateur éteindrait les anciens membres, puis effacerait leurs données.' }
   return store?.members.some(member => member.panicked) ? FROM_SURVIVOR : undefined
