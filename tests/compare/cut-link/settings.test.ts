@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { commandsOf, databaseSpecOf, orderedCommands, settingsOf } from './settings.ts'
+import { commandsOf, databaseSpecOf, hashOfTexts, orderedCommands, settingsOf, withSite } from './settings.ts'
 
 it('labels and taints C before any pod is placed, since a later taint moves nothing', () => {
   const [beforePlacement] = settingsOf('files').commands.split('patch deployment')
@@ -43,4 +43,20 @@ it.each(['vm', 'two-sites'] as const)('reads the Ready condition and the deletio
   const [command] = /kubectl get pods -l cnpg.io\/cluster=base[^']+'[^']+'/.exec(settingsOf(variant).database)!
   expect(command).toContain('.status.conditions[?(@.type=="Ready")].status')
   expect(command).toContain('.metadata.deletionTimestamp')
+})
+
+it('hashes haproxy.cfg without its choice of a site', () => {
+  const { haproxy } = settingsOf('files')
+  const edited = withSite(haproxy, 'B').replace('.alert "', '.alert "Attention. ')
+  expect(hashOfTexts([edited])).toBe(hashOfTexts([haproxy]))
+})
+
+it.each([
+  ['.if version_atleast(2.6)', '.if version_atleast(3.0)'],
+  ['.elif defined(DEBUG)', '.elif !defined(DEBUG)'],
+  ['.if streq("$SITE",A)', '.if streq("$SITE",A) && defined(DEBUG)'],
+  ['.if streq("$SITE",A)', '.if streq("$SITE",B)'],
+  ['', '.alert "Trop ancien."'],
+])('hashes the other conditions of haproxy.cfg: “%s” differs from “%s”', (line, edited) => {
+  expect(hashOfTexts([edited])).not.toBe(hashOfTexts([line]))
 })

@@ -116,7 +116,14 @@ function withDefaults(database: string): string {
 }
 
 /** The lines of haproxy.cfg that tell it its site. They act only when it starts, and `haproxy.ts` checks them. */
-const SITE_CHOICE = /^\s*(?:setenv SITE|\.if|\.elif|\.alert) /
+const SITE_LINES = [
+  /^setenv SITE \S+$/,
+  /^\.if streq\("\$SITE",A\)$/,
+  /^\.elif streq\("\$SITE",B\)$/,
+  /^\.alert ".*setenv SITE.*"$/,
+]
+
+const choosesSite = (line: string) => SITE_LINES.some(pattern => pattern.test(line.trim()))
 
 /** Without blank lines and comments. */
 export const activeLinesOf = (text: string) => text.split(/\r?\n/).filter(line => !/^\s*(?:#|$)/.test(line))
@@ -124,11 +131,14 @@ export const activeLinesOf = (text: string) => text.split(/\r?\n/).filter(line =
 export const hashOfLines = (lines: readonly string[]) =>
   createHash('sha256').update(JSON.stringify(lines)).digest('hex').slice(0, 12)
 
+export const hashOfTexts = (texts: readonly string[]) =>
+  hashOfLines(texts.flatMap(activeLinesOf).filter(line => !choosesSite(line)))
+
 /** Comments count only for the commands and the fields that the case takes from them. */
 export function hashOf({ variant, before }: { variant: Variant; before?: string }): string {
   const settings = settingsOf(variant)
   const texts: string[] = Object.values(settings)
   if (before === 'conversion')
     texts.push(JSON.stringify([patchesOf(settings.database), printedCheckOf(settings.database)]))
-  return hashOfLines(texts.flatMap(activeLinesOf).filter(line => !SITE_CHOICE.test(line)))
+  return hashOfTexts(texts)
 }
