@@ -7,7 +7,7 @@ import { listText } from '../../scene/topology/labels.ts'
 import { actionsUntil, hadNoIntervention, isBeingRepaired, isFault } from '../intervention.ts'
 import { verdictText } from '../verdict-text.ts'
 import { Level, needsRepair, type Forecast } from './forecast.ts'
-import type { Recommendation } from './repair.ts'
+import { costOf, type Recommendation } from './repair.ts'
 import type { Repair } from './steps.ts'
 
 export interface Card {
@@ -93,10 +93,11 @@ function troubleText({ outcome, level }: Forecast): string {
 function withRepair(
   { writeNoun = WRITE_NOUN, countText = String }: AnyRenderer,
   verdict: Verdict,
-  { repair, lostCount, erasedCount, isEnough }: Recommendation,
+  recommendation: Recommendation,
   showsCount: boolean,
 ): Card {
-  const count = Math.max(lostCount, erasedCount)
+  const { repair, erasedCount, countsFutureWrites, isEnough } = recommendation
+  const count = costOf(recommendation)
   // What is lost but not erased is on a disk that is out of reach.
   const lossText = (writes: string) =>
     erasedCount === count
@@ -106,7 +107,8 @@ function withRepair(
   // Screen readers would otherwise repeat it at each change of the count.
   const spokenNext = count > 0 ? lossText(`des ${writeNoun[1]}`) : otherCaution
   const noun = writeNoun[count > 1 ? 1 : 0]
-  const next = count > 0 && showsCount ? lossText(`${countText(count)} ${noun}`) : spokenNext
+  const counted = `${countText(count)} ${noun}${countsFutureWrites ? ' ou à venir' : ''}`
+  const next = count > 0 && showsCount ? lossText(counted) : spokenNext
   const spoken = `${verdict.spoken ?? verdictText(verdict)} ${spokenNext}`.trim()
   return { verdict: { ...verdict, spoken }, next, repair }
 }

@@ -14,11 +14,16 @@ export interface Recommendation {
   /** What its trial adds to the picture's `Loss`. No write counts as lost if waiting loses as many. */
   readonly lostCount: number
   readonly erasedCount: number
+  /** Some of those writes are not made yet, so the picture counts fewer. */
+  readonly countsFutureWrites?: boolean
   /** False for a first step, after which the card has something else to advise. */
   readonly isEnough: boolean
   /** The same repair loses less after waiting. */
   readonly isPeak?: true
 }
+
+/** The number that the card announces. */
+export const costOf = ({ lostCount, erasedCount }: Recommendation) => Math.max(lostCount, erasedCount)
 
 interface Trial extends Recommendation {
   readonly forecast: Forecast
@@ -67,8 +72,28 @@ export function* findRepair(
   return restarted && isHarmless(renderer, restarted) && (yield* canBeCuredAfter(restarted.forecast)) ? restarted : null
 }
 
+/**
+ * Tries a repair that was found at another instant. A press applies its steps until the world refuses one, so the
+ * trial does the same. Null if the world refuses the first.
+ */
+export function* retryRepair(
+  renderer: AnyRenderer,
+  origin: Engine,
+  waiting: Forecast,
+  repair: Repair,
+  earlierLoss: () => number,
+): Generator<void, Recommendation | null> {
+  const { trialOf } = trialsFrom(renderer, origin, waiting, earlierLoss)
+  for (let stepCount = repair.length; stepCount > 0; stepCount--) {
+    const trial = yield* trialOf(repair.slice(0, stepCount))
+    if (trial) return trial
+  }
+  return null
+}
+
 function trialsFrom(renderer: AnyRenderer, origin: Engine, waiting: Forecast, earlierLoss: () => number) {
-  const before = renderer.lossOf(viewOf(origin))
+  const view = viewOf(origin)
+  const before = renderer.lossOf(view)
   const trials = new Map<string, Trial>()
 
   /** Null for no step at all, or if the world refuses one. */
@@ -87,6 +112,7 @@ function trialsFrom(renderer: AnyRenderer, origin: Engine, waiting: Forecast, ea
       forecast,
       lostCount: losesMore ? Math.max(0, count - Math.max(before.count, earlierLoss())) : 0,
       erasedCount: erasedCount - before.erasedCount,
+      countsFutureWrites: renderer.losesFutureWrites?.(view, viewOf(forecast.end)),
       isEnough: isCure(forecast, waiting),
     }
     trials.set(key, trial)
