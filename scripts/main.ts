@@ -1,7 +1,7 @@
 import process from 'node:process'
 
 /** Runs a command's entry point. A failure prints its message, without a stack trace, and sets exit code 1. */
-export async function runMain(main: () => Promise<void>): Promise<void> {
+export async function runMain(main: () => void | Promise<void>): Promise<void> {
   try {
     await main()
   } catch (error) {

@@ -1,13 +1,13 @@
 /**
  * `npm run build`: checks the slides, then builds the public site into `dist/`, or with `--private` the speakers' into
- * `private/site/`. Options that are neither here nor in `options.ts`, such as `--base /talk/`, go to `slidev build`.
+ * `private/site/`. The options that it does not read, such as `--base /talk/`, go to `slidev build`.
  */
 import { cpSync, rmSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import process from 'node:process'
 import { exitWithNpm } from '../exit-with-npm.ts'
 import { ROOT } from '../deck/deck.ts'
-import { runMain } from '../main.ts'
+import { BUILD_OPTIONS, runCommand } from '../deck/command-help.ts'
 import { checkDeck } from './check-deck.ts'
 import { startBuild } from '../deck/once-per-build.ts'
 import { applyDeckOptions, commandArguments, splitOptions } from '../deck/options.ts'
@@ -26,14 +26,6 @@ import { addNoJekyll, checkDestination, createTemporaryFolder, DIST, PRIVATE_SIT
 
 export const defaultFolder = (): string => (isPublic() ? DIST : PRIVATE_SITE)
 
-const OPTIONS = {
-  'out': { type: 'string', short: 'o' },
-  'private': { type: 'boolean' },
-  'single-file': { type: 'boolean' },
-  'with-pdfs': { type: 'boolean' },
-  'without-prerendering': { type: 'boolean' },
-} as const
-
 /**
  * Builds the deck into a folder.
  *
@@ -41,7 +33,7 @@ const OPTIONS = {
  * @throws Error naming a failed build, or options that exclude each other
  */
 async function buildTo(folder: string, args: string[], check?: Check): Promise<BuildReport> {
-  const { values, rest } = splitOptions(args, OPTIONS)
+  const { values, rest } = splitOptions(args, BUILD_OPTIONS)
   if (!values['single-file']) {
     const env = {
       ...(values['with-pdfs'] && { [PDFS_ENV]: '1' }),
@@ -90,7 +82,7 @@ export async function withBuiltDeck(
  * @returns the lines to print last
  */
 export async function buildDeck(args: string[], check: Check): Promise<string[]> {
-  const { out, 'single-file': isSingleFile, 'with-pdfs': hasPdfs } = splitOptions(args, OPTIONS).values
+  const { out, 'single-file': isSingleFile, 'with-pdfs': hasPdfs } = splitOptions(args, BUILD_OPTIONS).values
   const destination = resolve(ROOT, out ?? defaultFolder())
   checkDestination(destination)
   process.env[DESTINATION_ENV] = destination
@@ -121,7 +113,7 @@ async function writeSingleFile(built: string, destination: string): Promise<void
 
 async function main(): Promise<void> {
   exitWithNpm()
-  const { values } = splitOptions(commandArguments(), { ...OPTIONS, public: { type: 'boolean' } })
+  const { values } = splitOptions(commandArguments(), { ...BUILD_OPTIONS, public: { type: 'boolean' } })
   if (values.public && values.private) throw new Error('Choisissez entre --public et --private.')
   const args = applyDeckOptions()
   selectAudience(values.private ? 'speakers' : 'public')
@@ -131,4 +123,4 @@ async function main(): Promise<void> {
   for (const line of lines) console.log(line)
 }
 
-if (import.meta.main) await runMain(main)
+if (import.meta.main) await runCommand('build', main)

@@ -2,12 +2,12 @@
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { exitWithNpm } from '../exit-with-npm.ts'
-import { runMain } from '../main.ts'
+import { runCommand } from '../deck/command-help.ts'
 import { checkHeadmatter } from './frontmatter.ts'
 import { applyDeckOptions } from '../deck/options.ts'
 import { checkProjectFolder, SLIDEV_BIN } from './slidev.ts'
 
-await runMain(async () => {
+await runCommand('dev', async () => {
   exitWithNpm()
   checkProjectFolder()
   checkHeadmatter()

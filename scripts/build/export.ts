@@ -16,7 +16,7 @@ import { GUIDE_FILE, hasGuide } from './recovery-guide.ts'
 import { exitWithNpm } from '../exit-with-npm.ts'
 import { renderDocument, verifySingleFile, type DocumentFormat, type RenderCache } from './export/documents.ts'
 import { describeFailures } from './export/failures.ts'
-import { runMain } from '../main.ts'
+import { EXPORT_OPTIONS, runCommand } from '../deck/command-help.ts'
 import { checkDeck } from './check-deck.ts'
 import { startBuild } from '../deck/once-per-build.ts'
 import { applyDeckOptions, hasFlag } from '../deck/options.ts'
@@ -211,7 +211,7 @@ async function main(): Promise<void> {
   exitWithNpm()
   const { values, positionals } = parseArgs({
     args: applyDeckOptions(),
-    options: { 'format': { type: 'string', multiple: true }, 'without-appendix': { type: 'boolean' } },
+    options: EXPORT_OPTIONS,
     // Without the `--`, npm takes `--format` for one of its own options and passes only the value.
     allowPositionals: true,
   })
@@ -231,4 +231,4 @@ async function main(): Promise<void> {
   if (missing.length > 0) throw new Error(await describeFailures(missing, ROOT))
 }
 
-if (import.meta.main) await runMain(main)
+if (import.meta.main) await runCommand('export', main)

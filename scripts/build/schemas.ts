@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { runMain } from '../main.ts'
+import { runCommand } from '../deck/command-help.ts'
 import { formatProblem, ROOT } from '../deck/deck.ts'
 import { loadDiagram, readDiagramSource, RENDERED_FOLDER, renderingOf } from '../deck/drawings/diagrams.ts'
 import { DRAWINGS_FOLDER } from '../deck/drawings/files.ts'
@@ -39,4 +39,4 @@ async function main(): Promise<void> {
   console.log('Every schema is up to date.')
 }
 
-if (import.meta.main) await runMain(main)
+if (import.meta.main) await runCommand('schemas', main)

@@ -4,6 +4,7 @@
  */
 import process from 'node:process'
 import { parseArgs, type ParseArgsOptionsConfig } from 'node:util'
+import { DECK_OPTIONS } from './command-help.ts'
 import { selectCut } from './cut.ts'
 import { selectAudience } from './audience.ts'
 import { deckUrl } from './address.ts'
@@ -26,12 +27,7 @@ export function commandArguments(args = process.argv.slice(2), env = process.env
  * @throws Error for an invalid value
  */
 export function applyDeckOptions(args = commandArguments()): string[] {
-  const { values, rest } = splitOptions(args, {
-    'cut': { type: 'string' },
-    'public': { type: 'boolean' },
-    'url': { type: 'string' },
-    'browser-path': { type: 'string' },
-  })
+  const { values, rest } = splitOptions(args, DECK_OPTIONS)
   selectCut(values.cut)
   if (values.public) selectAudience('public')
   if (values.url) process.env.DECK_URL = deckUrl({ DECK_URL: values.url }, '--url')

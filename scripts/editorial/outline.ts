@@ -15,7 +15,7 @@ import { formatProblem, readDeck, ROOT, type Problem, type SourceDeck } from '..
 import { checkFrontmatterKeys } from './frontmatter-keys.ts'
 import { checkImages } from './images.ts'
 import { checkPrivateMarks } from './private-marks.ts'
-import { runMain } from '../main.ts'
+import { OUTLINE_OPTIONS, runCommand } from '../deck/command-help.ts'
 import {
   roundedTimerText,
   expectedWords,
@@ -179,15 +179,7 @@ async function printSpeech(deck: SourceDeck): Promise<void> {
 }
 
 async function main(): Promise<void> {
-  const { values } = parseArgs({
-    args: commandArguments(),
-    options: {
-      json: { type: 'boolean' },
-      details: { type: 'boolean' },
-      speech: { type: 'boolean' },
-      cut: { type: 'string' },
-    },
-  })
+  const { values } = parseArgs({ args: commandArguments(), options: OUTLINE_OPTIONS })
   selectCut(values.cut)
   const deck = await readDeck()
   if (values.speech) return printSpeech(deck)
@@ -211,4 +203,4 @@ async function main(): Promise<void> {
   if (problems.some(({ advisory }) => !advisory)) process.exitCode = 1
 }
 
-if (import.meta.main) await runMain(main)
+if (import.meta.main) await runCommand('outline', main)

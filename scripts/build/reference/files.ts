@@ -3,6 +3,7 @@ import { auditPage } from '../../../sim/audit/wording/reference.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import { loadWorld, worldNames } from '../../../sim/run/worlds.ts'
 import { drawingEditorSchema } from '../../deck/drawings/schema.ts'
+import { commandsPage } from './commands-page.ts'
 import { editorSchema } from './editor-schema.ts'
 import { drawingPage, frontmatterPage } from './key-pages.ts'
 import { worldPage } from './world-page.ts'
@@ -11,6 +12,7 @@ import { worldPage } from './world-page.ts'
 export async function referenceFiles(scenarios: readonly Scenario[]): Promise<Record<string, string>> {
   const files: Record<string, string> = {
     'audit.md': auditPage(),
+    'commands.md': commandsPage(),
     'scenario.schema.json': `${JSON.stringify(editorSchema())}\n`,
     'drawing.md': drawingPage(),
     'frontmatter.md': frontmatterPage(),

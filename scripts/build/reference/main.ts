@@ -2,11 +2,11 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { scenarios } from '../../../sim/catalogue/index.ts'
-import { runMain } from '../../main.ts'
+import { runCommand } from '../../deck/command-help.ts'
 import { ROOT } from '../../deck/deck.ts'
 import { referenceFiles } from './files.ts'
 
-await runMain(async () => {
+await runCommand('reference', async () => {
   for (const [name, text] of Object.entries(await referenceFiles(scenarios)))
     writeFileSync(join(ROOT, 'docs/reference', name), text)
 })

@@ -6,6 +6,7 @@ import { parse } from 'yaml'
 import { auditPage } from '../../../sim/audit/wording/reference.ts'
 import { loadWorld, worldNames } from '../../../sim/run/worlds.ts'
 import { drawingEditorSchema } from '../../deck/drawings/schema.ts'
+import { commandsPage } from './commands-page.ts'
 import { editorSchema } from './editor-schema.ts'
 import { drawingPage, frontmatterPage } from './key-pages.ts'
 
@@ -21,6 +22,10 @@ describe('after “npm run reference”', () => {
   it('the pages of the frontmatter and of the drawings are current', () => {
     expect(read('frontmatter.md')).toBe(frontmatterPage())
     expect(read('drawing.md')).toBe(drawingPage())
+  })
+
+  it('the page of the commands is current', () => {
+    expect(read('commands.md')).toBe(commandsPage())
   })
 
   it('the page of the audit’s rules is current', () => {

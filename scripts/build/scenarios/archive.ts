@@ -8,7 +8,7 @@ import { withoutChoices } from '../../../sim/run/choices.ts'
 import { openRun, playStory, stepTimesOf } from '../../../sim/run/run.ts'
 import type { Scenario } from '../../../sim/run/scenario.ts'
 import { loadWorld } from '../../../sim/run/worlds.ts'
-import { runMain } from '../../main.ts'
+import { runCommand } from '../../deck/command-help.ts'
 import { readDeck, ROOT } from '../../deck/deck.ts'
 import { selectAudience } from '../../deck/audience.ts'
 import { refuseUnpublishable } from '../privacy/refusals.ts'
@@ -47,4 +47,4 @@ async function main(): Promise<void> {
   )
 }
 
-if (import.meta.main) await runMain(main)
+if (import.meta.main) await runCommand('archive', main)
