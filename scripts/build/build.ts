@@ -22,7 +22,15 @@ import { DESTINATION_ENV, NO_PRERENDERING_ENV, PDFS_ENV } from '../deck/modules/
 import { addPdfs } from './site/pdfs.ts'
 import { addPreviews } from './site/previews.ts'
 import { runSlidev, type Check } from './slidev.ts'
-import { addNoJekyll, checkDestination, createTemporaryFolder, DIST, PRIVATE_SITE, writeSite } from './write-site.ts'
+import {
+  addNoJekyll,
+  checkBuiltSite,
+  checkDestination,
+  createTemporaryFolder,
+  DIST,
+  PRIVATE_SITE,
+  writeSite,
+} from './write-site.ts'
 
 export const defaultFolder = (): string => (isPublic() ? DIST : PRIVATE_SITE)
 
@@ -39,16 +47,23 @@ async function buildTo(folder: string, args: string[], check?: Check): Promise<B
       ...(values['with-pdfs'] && { [PDFS_ENV]: '1' }),
       ...(values['without-prerendering'] && { [NO_PRERENDERING_ENV]: '1' }),
     }
-    const report = await runSlidev(['build', ...rest, '--out', folder], env, check)
+    const report = await runSlidevBuild(folder, rest, env, check)
     addNoJekyll(folder)
     return report
   }
   const conflictingOption = args.find(arg => /^--(?:base|router-mode|with-pdfs)(?:=|$)/.test(arg))
   if (conflictingOption)
     throw new Error(`--single-file goes without ${conflictingOption.split('=')[0]}: a file has no address of its own.`)
-  const slidevArgs = ['build', ...rest, ...SINGLE_FILE_OPTIONS, '--out', folder]
-  const report = await runSlidev(slidevArgs, { [SINGLE_FILE_ENV]: '1' }, check)
+  const report = await runSlidevBuild(folder, [...SINGLE_FILE_OPTIONS, ...rest], { [SINGLE_FILE_ENV]: '1' }, check)
   await inlineDeck(folder)
+  return report
+}
+
+/** @throws Error if Slidev fails, or ends without a site */
+async function runSlidevBuild(folder: string, args: string[], env: Record<string, string>, check?: Check) {
+  // The folder comes first: Slidev reads no option after a `--`, and would then empty `dist/` itself.
+  const report = await runSlidev(['build', '--out', folder, ...args], env, check)
+  checkBuiltSite(folder)
   return report
 }
 

@@ -35,6 +35,12 @@ export function checkDestination(destination: string): void {
     throw new Error(`${topFolder}/ ne reçoit que des fichiers publics : retirez --private, ou changez --out.`)
 }
 
+/** With some options, such as `--version`, Slidev succeeds without building anything. */
+export function checkBuiltSite(built: string): void {
+  const isSite = existsSync(join(built, 'index.html')) && holdsThisDeck(built)
+  if (!isSite) throw new Error('Avec ces options, Slidev n’a pas construit le site : rien n’a été remplacé.')
+}
+
 /** Returns a line that names the files which stay beside the site, apart from the host's, if there are any. */
 export function writeSite(built: string, folder: string): Promise<string[]> {
   return withFolderLock(folder, async () => {
@@ -71,6 +77,7 @@ export function siteReplacement(): Plugin {
       const built = createTemporaryFolder()
       process.once('exit', () => rmSync(built, { recursive: true, force: true }))
       async function finish(): Promise<void> {
+        checkBuiltSite(built)
         addNoJekyll(built)
         for (const line of await writeSite(built, destination)) console.log(line)
       }

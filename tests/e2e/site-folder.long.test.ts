@@ -56,3 +56,21 @@ it('Slidev’s command and ours replace each other’s site, and keep the other 
   expect(ownFiles()).toEqual(Object.values(OWN_FILES))
   expect(['ancienne', 'nouvelle'].map(alias => existsSync(join(dist, alias)))).toEqual([false, true])
 })
+
+it('replaces a site only with a site, whatever option goes to Slidev', async () => {
+  const root = realpathSync(createDeck({}))
+  copyProject(root, createDeck({ 'slides.md': slidesWith('une') }))
+  write(join(root, 'dist'), OWN_FILES)
+  write(root, { 'private/site/index.html': 'Votre version.' })
+  const siteFiles = () => ['dist', 'private'].flatMap(folder => listFiles(join(root, folder)))
+  expect(await runScript(root, ['build', '--', 'rien'])).toMatchObject({ ok: true })
+  const files = siteFiles()
+  expect(files).toEqual(expect.arrayContaining(['une/index.html', ...Object.keys(OWN_FILES)]))
+
+  for (const line of ['--version', '-v --private', '-v --single-file', '--help=true', '--watch', 'absent.md']) {
+    const { ok, output } = await runScript(root, ['build', ...line.split(' ')])
+    expect(ok, line).toBe(false)
+    expect(output).not.toMatch(/est construite|ENOENT/)
+    expect(siteFiles()).toEqual(files)
+  }
+})
