@@ -9,6 +9,8 @@ import { omit } from 'es-toolkit'
 import { SLIDE_KEYS } from '../../core/frontmatter.ts'
 import { parseNote } from '../../core/notes/parse.ts'
 import { readAllSlides, sourceOfSlide } from './all-slides.ts'
+import { countUnwritten, templatesOf } from './computed-names.ts'
+import { readPublishedSlides } from './deck.ts'
 import { textsOf } from './figures.ts'
 import { COMPONENTS } from './modules/known-code.ts'
 import { STOCK_CHECKSUMS } from './modules/stock-files.ts'
@@ -16,26 +18,57 @@ import { oncePerBuild } from './once-per-build.ts'
 import { readSource, type Source } from './source-lines.ts'
 import { codeOfSlide, findUsedComponents, isInDeckFolder } from './used-components.ts'
 
+type Slide = Pick<SourceSlideInfo, 'content' | 'frontmatter'>
+
 const RELATIVE_IMPORT = /(?<=\bfrom\s*['"])\.\.?\/[^'"]+/g
 
-/** With the speakers' layouts and components that those slides use, and the data that these import. */
-export const readPrivateText = oncePerBuild(async (root: string): Promise<string> => {
+/**
+ * What computed names make of a file. It is `private` if only withheld slides may compute its name, and `disputed` if a
+ * published slide may too, but writes less of it. Undefined if no withheld slide may, or a published one writes as much.
+ */
+export type Claim = 'private' | 'disputed' | undefined
+
+/** @param spellings the ways to write the name of one file */
+export type ClaimFinder = (spellings: readonly string[]) => Claim
+
+export const readPrivateText = async (root: string): Promise<string> =>
+  (await readPrivateTexts(root)).flat().join('\n').normalize()
+
+export const readClaims = oncePerBuild(async (root: string): Promise<ClaimFinder> => {
+  const inPrivate = (await readPrivateTexts(root)).flatMap(templatesOf)
+  if (inPrivate.length === 0) return () => undefined
+  const inPublished = (await readPublishedSlides(root)).flatMap(slide => {
+    const source = { file: slide.file, raw: slide.content }
+    return templatesOf(textsOfSlide(slide, source, root))
+  })
+  return spellings => {
+    const privateCount = countUnwritten(inPrivate, spellings)
+    if (privateCount === Infinity) return undefined
+    const publishedCount = countUnwritten(inPublished, spellings)
+    if (publishedCount <= privateCount) return undefined
+    return publishedCount === Infinity ? 'private' : 'disputed'
+  }
+})
+
+/** One list for each withheld slide, and for each private cue. */
+const readPrivateTexts = oncePerBuild(async (root: string): Promise<string[][]> => {
   const { shown, hidden, withheld } = await readAllSlides(root)
-  const slides = [...hidden, ...withheld]
-  const components = findUsedComponents(slides.map(codeOfSlide), root, isDeckComponent)
-  const sources = [
-    ...slides.map(slide => sourceOfSlide(slide, root)),
-    ...[...components].map(([file, { text }]) => ({ file, raw: text })),
-  ]
   const cues = shown.flatMap(({ note = '' }) => parseNote(note).filter(({ isPrivate }) => isPrivate))
   return [
-    ...sources.flatMap(source => [source.raw, ...importedBy(source, root)]),
-    ...slides.flatMap(namesInHeader).map(name => `"${name}"`),
-    ...cues.map(({ text }) => text),
+    ...[...hidden, ...withheld].map(slide => textsOfSlide(slide, sourceOfSlide(slide, root), root)),
+    ...cues.map(({ text }) => [text]),
   ]
-    .join('\n')
-    .normalize()
 })
+
+/** With the speakers' layouts and components that it uses, and the data that these import. */
+function textsOfSlide(slide: Slide, source: Pick<Source, 'file' | 'raw'>, root: string): string[] {
+  const components = findUsedComponents([codeOfSlide(slide)], root, isDeckComponent)
+  const sources = [source, ...[...components].map(([file, { text }]) => ({ file, raw: text }))]
+  return [
+    ...sources.flatMap(each => [each.raw, ...importedBy(each, root)]),
+    ...namesInHeader(slide).map(name => `"${name}"`),
+  ]
+}
 
 /** The name of a drawing or of a scenario is a common word, so it counts only as a whole value. */
 export const quotesName = (text: string, name: string): boolean =>
@@ -47,7 +80,7 @@ function isDeckComponent(file: string): boolean {
 }
 
 /** The scenarios that it plays, and the values of the speakers' own keys. */
-function namesInHeader({ frontmatter }: SourceSlideInfo): string[] {
+function namesInHeader({ frontmatter }: Slide): string[] {
   const played = textsOf([frontmatter.scenario, frontmatter.beside]).map(scenario => parse(scenario).name)
   return [...played, ...textsOf(omit(frontmatter, SLIDE_KEYS))]
 }

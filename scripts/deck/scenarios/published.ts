@@ -7,7 +7,7 @@ import { readAllSlides } from '../all-slides.ts'
 import { readDeck, readPublishedSlides } from '../deck.ts'
 import { isListedToPublish, listOf, listsOf } from '../file-lists.ts'
 import { oncePerBuild } from '../once-per-build.ts'
-import { quotesName, readPrivateText } from '../private-text.ts'
+import { quotesName, readClaims, readPrivateText } from '../private-text.ts'
 import { scenarioPathOf } from './resolve.ts'
 import releasedTexts from './shipped-texts.json' with { type: 'json' }
 import released from './shipped-fingerprints.json' with { type: 'json' }
@@ -30,11 +30,14 @@ const createTest = oncePerBuild(async (root: string, loadedIds: readonly string[
     path.startsWith(join(root, 'scenarios/labo/')) && isReleasedName(parse(path).name) && !named.includes(path)
   const lists = listsOf((await readDeck(root)).headmatter)
   const privateText = lists.publish.length > 0 ? await readPrivateText(root) : ''
+  const claimOf = lists.publish.length > 0 ? await readClaims(root) : undefined
   function isSelected(path: string): boolean {
     if (played.includes(path)) return true
     const file = relative(root, path)
     if (!listOf(file, lists)) return isForLab(path)
-    return isListedToPublish(file, lists, { isPrivate: quotesName(privateText, parse(path).name.normalize()) })
+    const name = parse(path).name.normalize()
+    const isPrivate = quotesName(privateText, name) || claimOf?.([name]) !== undefined
+    return isListedToPublish(file, lists, { isPrivate })
   }
   const ids = new Set([
     ...loadedIds,

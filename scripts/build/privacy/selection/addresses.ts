@@ -2,6 +2,7 @@
 import { posix } from 'node:path'
 import { unescape as decodePercent } from 'node:querystring'
 import type { Lists } from '../../../deck/file-lists.ts'
+import type { ClaimFinder } from '../../../deck/private-text.ts'
 import type { Mention } from './mentions.ts'
 
 export interface Site {
@@ -13,6 +14,8 @@ export interface Site {
   lists: Lists
   /** What the withheld slides and the private cues write. Empty in the speakers' build, which has them all. */
   privateText: string
+  /** Tells the names that withheld slides may compute. Undefined in the speakers' build. */
+  claimOf?: ClaimFinder
 }
 
 const SCHEME = /^(?:https?:)?\/\//i
@@ -41,6 +44,20 @@ export function pathsOf({ role, text }: Mention, site: Site, folder = '.'): stri
     return role === 'value' ? path : [path, `${path}.html`, `${path}/index.html`]
   })
 }
+
+/** The reverse of `pathsOf`, for a file given from the project's folder. A component may get only the end of its path. */
+export function spellingsOf(
+  file: string,
+  { base, url }: Pick<Site, 'base' | 'url'> = { base: '/', url: '' },
+): string[] {
+  const path = file.replace(/^public\//, '')
+  const starts = ['/', base, '/public/', ...(url ? [`${url}/`] : [])]
+  return [...endingsOf(file), ...new Set(starts.map(start => start + path))]
+}
+
+/** `a/b/c.png`, `b/c.png` and `c.png`. */
+export const endingsOf = (file: string): string[] =>
+  file.split('/').map((_, index, parts) => parts.slice(index).join('/'))
 
 function pathsOfAbsolute(address: string, { base, url }: Site): string[] {
   const siteAddresses = url ? [`${pathOf(url).replace(SCHEME, '//')}/`] : []

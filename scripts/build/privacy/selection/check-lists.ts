@@ -52,7 +52,7 @@ function findContradictions(decisions: readonly Decision[], survey: Survey): Pro
 function findPrivateImports(decisions: readonly Decision[], survey: Survey): Problem[] {
   const bundled = decisions.filter(({ isPublished, mentions }) => !isPublished && mentions.length > 0)
   return bundled
-    .filter(({ file, isPrivate }) => isPrivate && listOf(file, survey.lists) !== 'withhold')
+    .filter(({ file, isPrivate, isDisputed }) => isPrivate && !isDisputed && listOf(file, survey.lists) !== 'withhold')
     .map(({ file, mentions }) => {
       const message = `cette page publierait ${file}, que seuls une diapositive écartée ou un passage [privé] nomment : sortez-le de ce dossier`
       return problemAt(mentions[0], message, survey)
@@ -62,7 +62,11 @@ function findPrivateImports(decisions: readonly Decision[], survey: Survey): Pro
 /** One question for all of them. */
 function askAboutDoubts(decisions: readonly Decision[], survey: Survey): Problem[] {
   const { lists } = survey
-  const isSettled = ({ file, isPublished, isPrivate }: Decision) => isPublished || isPrivate || listOf(file, lists)
+  function isSettled({ file, isPublished, isPrivate, isDisputed }: Decision): boolean {
+    if (isPublished) return true
+    if (isDisputed) return listOf(file, lists) === 'withhold'
+    return isPrivate || listOf(file, lists) !== undefined
+  }
   const doubtful = decisions.filter(decision => decision.doubt && !isSettled(decision))
   if (doubtful.length === 0) return []
   const files = new Set(doubtful.map(({ file }) => file))
@@ -74,5 +78,10 @@ function askAboutDoubts(decisions: readonly Decision[], survey: Survey): Problem
     answerOf('withhold'),
     'Vous pouvez aussi répartir les fichiers entre les deux, ou nommer un dossier, comme public/photos/.',
   ]
+  const disputed = doubtful.filter(({ isDisputed }) => isDisputed).map(({ file }) => file)
+  if (disputed.length > 0)
+    question.push(
+      `Un dossier ne publie pas ceux qu’une diapositive écartée peut aussi demander : ${disputed.join(', ')}.`,
+    )
   return [problemAt(doubtful[0].doubt!, question.join('\n'), survey)]
 }

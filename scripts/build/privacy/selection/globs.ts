@@ -1,14 +1,15 @@
 /** `import.meta.glob` bundles whole folders, so it must follow the rule too. */
 import { basename } from 'node:path'
-import { difference, omit } from 'es-toolkit'
+import { difference, omit, union } from 'es-toolkit'
 import { withoutPrivateNotes } from '../../../../core/notes/private-cues.ts'
 import { readDeck } from '../../../deck/deck.ts'
 import { textsOf } from '../../../deck/figures.ts'
 import { isListedToPublish, listsItself, listsOf } from '../../../deck/file-lists.ts'
 import { listFiles } from '../../../deck/files.ts'
 import { fileOf } from '../../../deck/modules/known-code.ts'
-import { readPrivateText } from '../../../deck/private-text.ts'
+import { readClaims, readPrivateText } from '../../../deck/private-text.ts'
 import { BUILD_KEYS } from '../slide-data.ts'
+import { spellingsOf } from './addresses.ts'
 import { importsOf, isAuthored, type Module } from './graph.ts'
 import type { Mention } from './mentions.ts'
 import type { Decision } from './rule.ts'
@@ -48,7 +49,9 @@ export async function findPrivateOnly(code: string, root: string): Promise<strin
   ])
   const inPages = findWrittenFiles(textsOf([code, texts]).join('\n'), files)
   const inPrivate = findWrittenFiles(await readPrivateText(root), files)
-  return difference(inPrivate, inPages).filter(file => !listsItself(file, listsOf(headmatter).publish))
+  const claimOf = await readClaims(root)
+  const computed = files.filter(file => claimOf(spellingsOf(file)) === 'private')
+  return difference(union(inPrivate, computed), inPages).filter(file => !listsItself(file, listsOf(headmatter).publish))
 }
 
 /**
@@ -61,13 +64,15 @@ export async function decideGlobbed(published: readonly string[], survey: Survey
   const globbed = findGlobbed(survey)
   if (globbed.length === 0) return []
   const privateFiles = await findPrivateOnly(mentions.map(({ text }) => text).join('\n'), root)
+  const claimOf = await readClaims(root)
   return globbed.map(({ file, id }) => {
     const [path] = id.split('?')
     const isWritten = mentions.some(each => each.id === path && each.text?.endsWith(`/${basename(file)}`))
-    const isPrivate = privateFiles.includes(file)
+    const isDisputed = claimOf(spellingsOf(file)) === 'disputed'
+    const isPrivate = isDisputed || privateFiles.includes(file)
     const isPublished = isWritten || published.includes(file) || isListedToPublish(file, lists, { isPrivate })
     const doubt: Mention = { role: 'source', text: file, id }
-    return { file, isPublished, isPrivate, mentions: [doubt], doubt }
+    return { file, isPublished, isPrivate, isDisputed, mentions: [doubt], doubt }
   })
 }
 

@@ -13,7 +13,7 @@ import { textsOf } from '../../../deck/figures.ts'
 import { listOf, listsOf } from '../../../deck/file-lists.ts'
 import { listFiles } from '../../../deck/files.ts'
 import { fileOf } from '../../../deck/modules/known-code.ts'
-import { readPrivateText } from '../../../deck/private-text.ts'
+import { readClaims, readPrivateText } from '../../../deck/private-text.ts'
 import { compileScenarios } from '../../../deck/scenarios/compile.ts'
 import { isSettingsFile } from '../../downloads.ts'
 import { readingOf } from '../../reading/plugin.ts'
@@ -59,6 +59,7 @@ export function publishedFiles(root: string, report: BuildReport): Plugin[] {
         url: siteUrl(deck.headmatter),
         lists: listsOf(deck.headmatter),
         privateText: isPublic() ? await readPrivateText(root) : '',
+        claimOf: isPublic() ? await readClaims(root) : undefined,
       }
       const mentions = [...mentionsInModules(modules, components, root), ...mentionsInHeaders(deck, root)]
       return { ...site, slides: deck.slides, modules, mentions, figures: decideFigures(mentions, site) }

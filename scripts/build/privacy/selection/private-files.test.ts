@@ -70,7 +70,10 @@ it.each([
     'a published slide names without its folder',
     slide('zoom: 1', '<Photo nom="le client.png" />') + cue('Voir le client.png.'),
   ],
-  ['only shares its folder with a withheld slide', slide('hide: true', `${COMPUTES} <Requete chemin="/photos/" />`)],
+  [
+    'only shares its folder with a withheld slide',
+    slide('hide: true', '<img :src="`/photos/plan-${n}.png`"> <Requete chemin="/photos/" />'),
+  ],
   ['only ends like a private one', cue('Ouvrir /autres/photos/le client.png, /a/1.png, 11.png ou 1.png.txt.')],
   ['a slide of a longer version names', slide('cut: 30\nminutes: 40', IMAGE)],
 ])('lets a folder take a file that %s', async (_, slides) => {

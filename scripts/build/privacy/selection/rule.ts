@@ -1,6 +1,7 @@
 /**
  * The rule of `docs/orateurs/publier.md`: a file is published if a published page writes its whole path or name, or if
- * `publish` lists it. If only withheld slides or private cues name it, `publish` must list that very file.
+ * `publish` lists it. If only withheld slides or private cues name it, or compute its name, `publish` must list that
+ * very file.
  */
 import { join, posix } from 'node:path'
 import { normalizePath } from 'vite'
@@ -10,7 +11,7 @@ import { isListedToPublish, listOf } from '../../../deck/file-lists.ts'
 import { isStrayFile } from '../../../deck/files.ts'
 import { fileOf } from '../../../deck/modules/known-code.ts'
 import { quotesName } from '../../../deck/private-text.ts'
-import { isFullAddress, pathOf, pathsOf, type Site } from './addresses.ts'
+import { isFullAddress, pathOf, pathsOf, spellingsOf, type Site } from './addresses.ts'
 import { FIGURE_KINDS, isFigureKind, type FigureKind } from './loaders.ts'
 import { mentionsInFile, type Mention } from './mentions.ts'
 import { isKeptUnasked, isShipped, nameOf } from './shipped.ts'
@@ -22,6 +23,8 @@ export interface Decision {
   isPublished: boolean
   /** A withheld slide or a private cue names it. A published page may name it too. */
   isPrivate: boolean
+  /** It is private only by a computed name, which a published page may compute too. */
+  isDisputed?: boolean
   /** Those that write its whole path or name. */
   mentions: Mention[]
   /** Where a page may compute its name. */
@@ -72,15 +75,20 @@ function decideFiguresOf(kind: FigureKind, inPages: readonly Mention[], site: Si
 
   return figureFilesOf(kind, root).map(file => {
     const mentions = names.filter(({ text }) => text?.normalize() === nameOf(file))
-    const isPrivate = quotesName(privateText, nameOf(file)) && !isShippedDrawing(file)
+    const isNamedPrivately = quotesName(privateText, nameOf(file))
+    const claim = isNamedPrivately ? 'private' : site.claimOf?.([nameOf(file)])
+    const isPrivate = claim !== undefined && !isShippedDrawing(file)
     const isPublished = mentions.length > 0 || isPublishedUnnamed(file, isPrivate)
-    return { file, isPublished, isPrivate, mentions, doubt }
+    return { file, isPublished, isPrivate, isDisputed: claim === 'disputed', mentions, doubt }
   })
 }
 
 /** @param files relative to `public/` */
 export function decideFiles(files: readonly string[], inPages: readonly Mention[], site: Site): Decision[] {
-  const privateFiles = findPrivateFiles(files, inPages, site)
+  const filesByClaim = Map.groupBy(files, file => site.claimOf?.(spellingsOf(`public/${file}`, site)))
+  const surelyPrivate = findPrivateFiles(filesByClaim.get('private') ?? [], files, inPages, site)
+  const disputed = new Set(filesByClaim.get('disputed')).difference(surelyPrivate)
+  const privateFiles = surelyPrivate.union(disputed)
   const isListed = (file: string) =>
     isListedToPublish(`public/${file}`, site.lists, { isPrivate: privateFiles.has(file) })
   const unnamed = files.filter(file => isKeptUnasked(file) || isListed(file))
@@ -100,16 +108,26 @@ export function decideFiles(files: readonly string[], inPages: readonly Mention[
     const mentions = (referencesByFile.get(file) ?? []).map(({ mention }) => mention)
     const isSettled = isPublished || isStrayFile(file)
     const doubt = isSettled ? undefined : vague.find(mention => mayMean(file, mention))
-    return { file: `public/${file}`, isPublished, isPrivate: privateFiles.has(file), mentions, doubt }
+    const [isPrivate, isDisputed] = [privateFiles.has(file), disputed.has(file)]
+    return { file: `public/${file}`, isPublished, isPrivate, isDisputed, mentions, doubt }
   })
 }
 
-/** Those that the withheld slides and the private cues name, and what these files load in turn. */
-function findPrivateFiles(files: readonly string[], inPages: readonly Mention[], site: Site): Set<string> {
+/**
+ * Those that the withheld slides and the private cues name, and what these files load in turn.
+ *
+ * @param computed those whose name only they may compute
+ */
+function findPrivateFiles(
+  computed: readonly string[],
+  files: readonly string[],
+  inPages: readonly Mention[],
+  site: Site,
+): Set<string> {
   const paths = files.map(file => `public/${file}`)
   const written = findWrittenFiles(site.privateText, paths, new Set(inPages.map(({ text }) => text)))
   const starts = written.map(path => path.replace('public/', ''))
-  return followMentions([], starts, files, site).reached
+  return followMentions([], [...starts, ...computed], files, site).reached
 }
 
 /** Reaches the files of `starts`, those that `mentions` name, then those that a reached file names in turn. */

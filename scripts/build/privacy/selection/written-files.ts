@@ -1,7 +1,7 @@
 /** Searches any text for files. It finds more than `mentions.ts`, so it may keep a file back, but never publish one. */
 import { posix } from 'node:path'
 import { unescapeHtml } from '../../../../core/article/markup.ts'
-import { decoded } from './addresses.ts'
+import { decoded, endingsOf } from './addresses.ts'
 
 const NOT_AFTER_NAME = String.raw`(?<![\p{L}\d.\-])`
 const NOT_BEFORE_NAME = String.raw`(?![\p{L}\d\/\-]|\.[\p{L}\d])`
@@ -48,9 +48,6 @@ function addressesOf(file: string): string[] {
   if (path.endsWith('/index.html')) return [path, `${folder}/`, `/${folder}`]
   return path.endsWith('.html') ? [path, `/${path.replace(/\.html$/, '')}`] : [path]
 }
-
-/** `a/b/c.png`, `b/c.png` and `c.png`. */
-const endingsOf = (file: string) => file.split('/').map((_, index, parts) => parts.slice(index).join('/'))
 
 function bareNamesOf(file: string, sharedNames: ReadonlySet<string | null>): string[] {
   const name = posix.basename(file).normalize()
