@@ -9,8 +9,8 @@ import { planOf } from '../deck/reading/order.ts'
 import type { AllSlides } from '../deck/all-slides.ts'
 import { placeOf, PUBLISHED_DOCUMENTS, readSource, SUMMARY_FILE, withoutCode } from '../deck/source-lines.ts'
 
-/** What precedes the target in `[words](target)` and `[label]: target`. */
-const MARKDOWN_LINK_START = String.raw`(?:\]\(\s*|^\[[^\]\n]+\]:[ \t]*)`
+/** What precedes the target in `[words](target)` and `[label]: target`. A footnote, `[^1]: text`, has none. */
+const MARKDOWN_LINK_START = String.raw`(?:\]\(\s*|^\[(?!\^)[^\]\n]+\]:[ \t]*)`
 
 /** The target of a Markdown link, `<a href="target">` or `<Link to="target">`. */
 const LINK = new RegExp(

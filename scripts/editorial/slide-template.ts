@@ -1,7 +1,6 @@
 /** The Vue template that Slidev makes of a slide's Markdown, in pieces that remember their line. */
 import type { MarkdownExit } from 'markdown-exit'
 import { createSlideParser, SLOT_LINE, withLiteralCode } from '../deck/slide-parser.ts'
-import { blankOut } from '../deck/source-lines.ts'
 
 export interface Piece {
   html: string
@@ -11,17 +10,13 @@ export interface Piece {
   isRawHtml?: boolean
 }
 
-const FORMULA_BLOCK = /^[ \t]*\$\$[^]*?\$\$[ \t]*$/gm
-/** A `$` with a space on the side of the formula is text, as in a price. */
-const FORMULA = /^(?:\$\$[^$]+\$\$|\$(?!\s)[^$]*[^\s$\\]\$(?!\d))/
-
-const markdown = createSlideParser().use(skipFormulas).use(readSlots)
+const markdown = createSlideParser().use(readSlots)
 
 export function templateOf(content: string): Piece[] {
   const pieces: Piece[] = [{ html: '<Layout>', line: 0 }]
   let line = 0
   let slotEnd = ''
-  for (const token of markdown.parse(blankOut(content, FORMULA_BLOCK), {})) {
+  for (const token of markdown.parse(content, {})) {
     // Closing tags and table cells have no line of their own.
     line = token.map?.[0] ?? line
     if (token.type === 'slot') {
@@ -33,18 +28,6 @@ export function templateOf(content: string): Piece[] {
     pieces.push({ html, line, isRawHtml: token.type === 'html_block' })
   }
   return [...pieces, { html: `${slotEnd}</Layout>`, line }]
-}
-
-/** KaTeX draws them, so their braces and signs never reach Vue. */
-function skipFormulas({ inline }: MarkdownExit): void {
-  inline.ruler.after('escape', 'formula', state => {
-    if (state.src[state.pos] !== '$') return false
-    const isInExpression = state.src.lastIndexOf('{{', state.pos) > state.src.lastIndexOf('}}', state.pos)
-    const formula = FORMULA.exec(state.src.slice(state.pos, state.posMax))
-    if (isInExpression || !formula) return false
-    state.pos += formula[0].length
-    return true
-  })
 }
 
 function readSlots({ block }: MarkdownExit): void {

@@ -186,6 +186,12 @@ declare module 'mermaid/dist/mermaid.esm.mjs' {
   export { default } from 'mermaid'
 }
 
+declare module 'markdown-it-footnote' {
+  import type { MarkdownExit } from 'markdown-exit'
+
+  export default function footnotePlugin(markdown: MarkdownExit): void
+}
+
 declare module 'gifenc' {
   type Palette = number[][]
   interface Encoder {

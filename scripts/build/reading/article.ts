@@ -12,14 +12,14 @@ import { cuesOf } from '../../../sim/run/scenario.ts'
 import { renamerOf } from '../../deck/application.ts'
 import type { SourceDeck, SourceSlide } from '../../deck/deck.ts'
 import { listImages } from '../../deck/image-references.ts'
-import type { Origin } from '../snippets.ts'
 import { blocksOf } from '../summary.ts'
 import { createTermLinker } from './glossary.ts'
 import { aliasesBySlide, resolveSlideLinks, withPrintedAddresses, type Aliases } from '../../deck/reading/links.ts'
 import { planOf, writtenChaptersOf, type WrittenChapter } from '../../deck/reading/order.ts'
 import { asSectionText, boardOf, diagramSourcesOf, hasFigure, inlineHtml } from './slide-html.ts'
 import { plainText } from '../../deck/plain-text.ts'
-import { withSourceCalls } from './sources.ts'
+import { mapHtmlAndCaptions, withSourceCalls } from './sources.ts'
+import { createWrittenRenderer, type WrittenRenderer } from './written-html.ts'
 import { withoutUnshownMarkup } from '../../editorial/unshown-markup.ts'
 import { CONTINUATION_LINE, splitAtFrames, type FrameLine } from '../../deck/reading/written.ts'
 import { speechByClick } from '../../../core/notes/by-click.ts'
@@ -53,7 +53,8 @@ export function articleOf(
   function sectionOf(i: number, role: Section['role']): Section {
     const slide = slides[i]
     const ownBlocks = slideBlocks(slide, { ...texts[i], ...runTexts(slide, rename) }, hasNotes)
-    const linkedBlocks = mapHtml(ownBlocks, html => withPrintedAddresses(resolveSlideLinks(html, aliases)))
+    const withLinks = (html: string) => withPrintedAddresses(resolveSlideLinks(html, aliases))
+    const linkedBlocks = ownBlocks.map(block => mapHtmlAndCaptions(block, withLinks))
     const citedBlocks = withSourceCalls(linkedBlocks, slide.frontmatter.source ?? '', sources)
     const blocks = mapHtml(citedBlocks, html => colourSites(linkTerms(html)))
     const isShortAnswer = i === 0 && hasShortAnswer
@@ -108,9 +109,12 @@ const mapHtml = (blocks: readonly Block[], transform: (html: string) => string):
 
 function slideBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): Block[] {
   if (slide.written === undefined) return spokenBlocks(slide, text, hasNotes)
-  return splitAtFrames(withoutUnshownMarkup(slide.written).replace(CONTINUATION_LINE, '')).flatMap(part =>
-    typeof part === 'string' ? markdownBlocks(part, { file: slide.file }) : frameOf(slide, text, part),
-  )
+  const written = withoutUnshownMarkup(slide.written).replace(CONTINUATION_LINE, '')
+  const renderer = createWrittenRenderer(slide.file, [withoutUnshownMarkup(slide.content), written])
+  return splitAtFrames(written).flatMap(part => {
+    if (typeof part === 'string') return markdownBlocks(part, renderer.blocksOf)
+    return frameOf(slide, text, part, renderer.captionOf(escapePlaceholders(part.caption ?? '')))
+  })
 }
 
 /** The slide's own text, then its speech. Each frame comes before the speech of its click; a lone one comes first. */
@@ -128,20 +132,20 @@ function spokenBlocks(slide: SourceSlide, text: SlideText, hasNotes: boolean): B
     ...(hasOwnText ? [{ kind: 'text', html: text.html } as const] : []),
     ...clicks.flatMap(click => [
       ...(listed.includes(click) ? [frameOf(slide, text, { click })] : []),
-      // Slidev imports no file in the notes.
-      ...markdownBlocks(speech[click] ?? ''),
+      // In the notes, Slidev imports no file, and reads none of its extensions.
+      ...markdownBlocks(speech[click] ?? '', blocksOf),
     ]),
   ]
 }
 
-const markdownBlocks = (markdown: string, origin?: Origin): Block[] =>
+const markdownBlocks = (markdown: string, parse: WrittenRenderer['blocksOf']): Block[] =>
   markdown
     .split(COMPARISON_MARK)
-    .map(part => textBlocks(part, origin))
+    .map(part => textBlocks(part, parse))
     .flatMap((blocks, i): Block[] => (i === 0 ? blocks : [{ kind: 'comparison-figure' }, ...blocks]))
 
-const textBlocks = (markdown: string, origin?: Origin): Block[] =>
-  blocksOf(escapePlaceholders(markdown), origin).map(block =>
+const textBlocks = (markdown: string, parse: WrittenRenderer['blocksOf']): Block[] =>
+  parse(escapePlaceholders(markdown)).map(block =>
     block.kind === 'text' ? { ...block, html: asSectionText(block.html).replaceAll(TRY_PARAGRAPH, TRY_TAG) } : block,
   )
 
@@ -172,11 +176,12 @@ function frameOf(
   slide: SourceSlide,
   { title, html, alts, captions, choices, uprightRatio }: SlideText,
   line: FrameLine = {},
+  ownCaptionHtml = '',
 ): FrameBlock {
   const askedClick = line.click ?? keyClickOf(slide.frontmatter)
   const click = captions.length > 0 ? Math.min(askedClick, captions.length - 1) : askedClick
   const runCaption = captions[click] ?? ''
-  const captionHtml = line.caption ? inlineHtml(escapePlaceholders(line.caption)) : escapeHtml(runCaption)
+  const captionHtml = ownCaptionHtml || escapeHtml(runCaption)
   // Like a drawing, two runs seen from one member have steps and an upright layout.
   const isSeenFromMember = slide.frontmatter.seenFrom !== undefined
   // Cropping would distort a layout built around an image.

@@ -34,7 +34,7 @@ it.each([
   ['Page {{ $page }}, `{{ a }}`', '<p>Page , <code>{{ a }}</code></p>'],
   ['```yaml\n# a\nb: {{ .Values.c\n```\n\nUn', '<pre><code># a\nb: {{ .Values.c\n</code></pre><p>Un</p>'],
   ['<script setup>\nconst a = "<div>"\n</script>\n\nUn', '<p>Un</p>'],
-  ['$${{a}+b}$$\n\n*Un*', '<p>$${{a}+b}$$</p><p><em>Un</em></p>'],
+  ['$${{a}+\\b}$$\n\n*Un*', '<p>$${{a}+\\b}$$</p><p><em>Un</em></p>'],
 ])('renders the text of %j', (content, html) => {
   expect(slideHtml(content).replaceAll(/>\s+</g, '><')).toBe(html)
 })

@@ -2,6 +2,7 @@
  * A slide's Markdown as the plain HTML that the reading page shows beside its picture: sentences,
  * lists, tables and listings, without the title, the notes, the clicks, the components and the styles.
  */
+import { createMarkdownExit } from 'markdown-exit'
 import type { BoardBlock } from 'virtual:deck-reading'
 import { escapeHtml } from '../../../core/html.ts'
 import { isDiagram } from '../../deck/comments.ts'
@@ -17,12 +18,12 @@ import {
   type TemplateElement,
   type TemplateNode,
 } from '../../deck/template.ts'
-import { titleAlerts } from '../alert-titles.ts'
 import { snippetImports, type Origin } from '../snippets.ts'
+import { FOOTNOTE } from './footnotes.ts'
+import { FORMULA_CLASS, plainHtml, withoutMagicMoves } from './plain-html.ts'
 
-const markdown = createSlideParser()
-  .use(snippetImports)
-  .use(parser => titleAlerts(parser, (_, title) => `**${title}**  `))
+const markdown = createSlideParser().use(snippetImports).use(plainHtml)
+const lineParser = createMarkdownExit({ html: true })
 
 /** These tags only time, place or link what they hold. Any other component may never show its content. */
 const WRAPPER = /^(?:v-?(?:clicks?|after|switch|drag)|template|transform|auto-?fit-?text|link|AskedTitle)$/i
@@ -35,14 +36,12 @@ const IMAGE = /<img\b(?:[^>"]|"[^"]*")*>/g
 /** @param slideTitle Slidev takes it from the first heading, whatever its level */
 export function slideHtml(content: string, origin: Origin = {}, slideTitle?: string): string {
   // An image's path would not parse if it had spaces.
-  const prose = mapMarkdownImages(content, () => 'image')
-    // The steps of a Magic Move are listings, which may be imported.
-    .replaceAll(/^````(?:md|markdown) magic-move.*([\s\S]*?)^````/gm, '$1')
+  const prose = withoutMagicMoves(mapMarkdownImages(content, () => 'image'))
     // A comment keeps the lists of adjacent slots from merging.
     .replaceAll(SLOT_LINE, '<!---->')
   const tokens = markdown.parse(prose, environmentOf(origin)).filter(token => !isDiagram(token))
   const html = markdown.renderer.render(tokens, markdown.options, {})
-  // A `{{` that a formula never closes is text.
+  // A `{{` that nothing closes is text.
   const { nodes } = parseTemplate(withLiteralCode(html).replaceAll(/\{(?=\{(?![^<]*\}\}))/g, '&#123;'))
   const firstHeading = tokens.findIndex(({ type }) => type === 'heading_open')
   const isTitledByHeading = firstHeading >= 0 && tokens[firstHeading + 1].content === slideTitle
@@ -54,6 +53,7 @@ export function slideHtml(content: string, origin: Origin = {}, slideTitle?: str
     const { tag, children } = node
     if (node === title || tag === 'style' || tag === 'script' || isFigure(node) || findHiding(node)) return ''
     if (tag === 'img') return escapeHtml(attributeOf(node, 'alt') ?? '')
+    if (attributeOf(node, 'class') === FORMULA_CLASS) return node.loc.source
     if (tag === 'br' || tag === 'hr') return `<${tag}>`
     const inner = children.map(htmlOf).join('')
     // An empty cell holds its column's place.
@@ -63,7 +63,10 @@ export function slideHtml(content: string, origin: Origin = {}, slideTitle?: str
     )
     return `<${tag}${attributes.join('')}>${inner}</${tag}>`
   }
-  return asSectionText(nodes.map(htmlOf).join('').trim())
+  // The article gives the slide a heading of its own, without markup.
+  const titleNotes = title?.children.map(htmlOf).join('').match(FOOTNOTE)
+  const aboutTitle = titleNotes ? `<p>Note${titleNotes.join('')}</p>` : ''
+  return asSectionText((nodes.map(htmlOf).join('') + aboutTitle).trim())
 }
 
 /** The source of each Mermaid diagram that a slide holds or imports. */
@@ -100,8 +103,9 @@ export function boardOf(content: string, click: number): BoardBlock | undefined 
   }
 }
 
+/** A line that is no part of a slide's text, such as a definition of the glossary. */
 export function inlineHtml(line: string): string {
-  return markdown.renderInline(line)
+  return lineParser.renderInline(line)
 }
 
 /** Replaces images by their description, since only frames are drawn, and puts headings below the slide's h3. */
