@@ -2,7 +2,7 @@
 import process from 'node:process'
 import { pathToFileURL } from 'node:url'
 import { exitWithNpm } from '../exit-with-npm.ts'
-import { runCommand } from '../deck/command-help.ts'
+import { runCommand } from '../main.ts'
 import { checkHeadmatter } from './frontmatter.ts'
 import { applyDeckOptions } from '../deck/options.ts'
 import { checkProjectFolder, SLIDEV_BIN } from './slidev.ts'

@@ -4,7 +4,7 @@
  */
 import { existsSync, readdirSync, rmSync } from 'node:fs'
 import { join } from 'node:path'
-import { runCommand } from '../deck/command-help.ts'
+import { runCommand } from '../main.ts'
 import { formatProblem, ROOT } from '../deck/deck.ts'
 import { loadDiagram, readDiagramSource, RENDERED_FOLDER, renderingOf } from '../deck/drawings/diagrams.ts'
 import { DRAWINGS_FOLDER } from '../deck/drawings/files.ts'

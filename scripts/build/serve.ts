@@ -1,7 +1,8 @@
 /** `npm start`: builds the speakers' deck if it has changed, and serves it on this machine. */
 import { parseArgs } from 'node:util'
 import { exitWithNpm } from '../exit-with-npm.ts'
-import { START_OPTIONS, runCommand } from '../deck/command-help.ts'
+import { START_OPTIONS } from '../deck/command-help.ts'
+import { runCommand } from '../main.ts'
 import { applyDeckOptions, commandArguments } from '../deck/options.ts'
 import { startupMessage, parsePort, serveDist } from './server.ts'
 

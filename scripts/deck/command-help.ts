@@ -1,7 +1,5 @@
 /** The options of each command, with the description that `--help` and `docs/reference/commands.md` give of them. */
-import process from 'node:process'
 import type { ParseArgsOptionDescriptor } from 'node:util'
-import { runMain } from '../main.ts'
 
 interface Option extends ParseArgsOptionDescriptor {
   /** An example of its value, or a word that stands for it. */
@@ -121,13 +119,6 @@ export const COMMANDS = {
 } satisfies Record<string, Command>
 
 export type CommandName = keyof typeof COMMANDS
-
-/** Runs a command's entry point, or only prints its help if an argument asks for it. */
-export async function runCommand(name: CommandName, main: () => void | Promise<void>): Promise<void> {
-  const asksForHelp = process.argv.slice(2).some(arg => arg === '--help' || arg === '-h')
-  if (asksForHelp) console.log(helpOf(name))
-  else await runMain(main)
-}
 
 export function helpOf(name: CommandName): string {
   const { purpose, options = {}, passesTo }: Command = COMMANDS[name]

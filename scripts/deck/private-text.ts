@@ -24,7 +24,8 @@ const RELATIVE_IMPORT = /(?<=\bfrom\s*['"])\.\.?\/[^'"]+/g
 
 /**
  * What computed names make of a file. It is `private` if only withheld slides may compute its name, and `disputed` if a
- * published slide may too, but writes less of it. Undefined if no withheld slide may, or a published one writes as much.
+ * published slide may too, but writes less of it. Undefined if no withheld slide may, or if a published one writes
+ * as much.
  */
 export type Claim = 'private' | 'disputed' | undefined
 

@@ -15,7 +15,8 @@ import { formatProblem, readDeck, ROOT, type Problem, type SourceDeck } from '..
 import { checkFrontmatterKeys } from './frontmatter-keys.ts'
 import { checkImages } from './images.ts'
 import { checkPrivateMarks } from './private-marks.ts'
-import { OUTLINE_OPTIONS, runCommand } from '../deck/command-help.ts'
+import { OUTLINE_OPTIONS } from '../deck/command-help.ts'
+import { runCommand } from '../main.ts'
 import {
   roundedTimerText,
   expectedWords,

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { scenarios } from '../../../sim/catalogue/index.ts'
-import { runCommand } from '../../deck/command-help.ts'
+import { runCommand } from '../../main.ts'
 import { ROOT } from '../../deck/deck.ts'
 import { referenceFiles } from './files.ts'
 

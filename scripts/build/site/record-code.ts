@@ -4,7 +4,7 @@
  */
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { runCommand } from '../../deck/command-help.ts'
+import { runCommand } from '../../main.ts'
 import { ROOT } from '../../deck/deck.ts'
 import recorded from '../../deck/modules/known-code.json' with { type: 'json' }
 import { findOwnCode, newCodeOf } from '../../deck/modules/own-code.ts'

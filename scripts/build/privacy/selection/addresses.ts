@@ -45,7 +45,7 @@ export function pathsOf({ role, text }: Mention, site: Site, folder = '.'): stri
   })
 }
 
-/** The reverse of `pathsOf`, for a file given from the project's folder. A component may get only the end of its path. */
+/** The reverse of `pathsOf`, for a file given from the project's folder. A component may get only its path's end. */
 export function spellingsOf(
   file: string,
   { base, url }: Pick<Site, 'base' | 'url'> = { base: '/', url: '' },
