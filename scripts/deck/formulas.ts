@@ -2,10 +2,11 @@
 import type { MarkdownExit } from 'markdown-exit'
 
 /** A `$` with a space on the side of the formula is text, and so are those of `5$/mois` and of `$HOME/$USER`. */
-const INLINE_FORMULA = /(?<!\d)\$(?:\$(?<wide>[^$]+)\$|(?!\s)(?<narrow>[^$]*[^\s$\\]))\$(?![\w{])/y
+const INLINE_FORMULA = /(?<!\d)\$(?:\$(?<wide>[^$]+)\$|(?!\s)(?<narrow>[^$]*[^\s$\\]))\$(?![\dA-Z{])/y
 
 /** The first line may say which lines to highlight, as in `$$ {1|2}`. */
-const BLOCK_FORMULA = /^\s*\$\$(?:[ \t]*\{[\w\s,;|*-]*\}(?:[ \t]*\{.*\})?[ \t]*\n)?(?<formula>[^$]+)\$\$[ \t]*$/my
+const BLOCK_FORMULA =
+  /^\s*\$\$(?:[ \t]*\{[\w\s,;|*-]*\}(?:[ \t]*\{.*\})?[ \t]*\n)?(?<formula>(?:\\[^]|[^$\\])+)\$\$[ \t]*$/my
 
 export function formulas(markdown: MarkdownExit): void {
   markdown.inline.ruler.after('escape', 'formula', (state, isLookahead) => {
