@@ -2,7 +2,8 @@
  * Under the development server, keeps a window's place while the list of slides is edited. When the slide on screen
  * goes, Slidev would show the last slide of the deck, or the first.
  */
-import { nextTick } from 'vue'
+import type { UpdatePayload } from 'vite/types/hmrPayload.js'
+import { nextTick, watch } from 'vue'
 import type { RouteLocationNormalized, RouteLocationRaw, Router } from 'vue-router'
 import { useSessionStorage } from '@vueuse/core'
 import { findSlide } from '../../core/aliases.ts'
@@ -12,6 +13,9 @@ import { isApplyingEdit } from './edit-state.ts'
 import { hasRenumbered, neighbourNo, type Aliases } from './neighbour.ts'
 
 const LIST_OR_HEADER = /@slidev\/slides$|frontmatter$/
+
+/** Slidev ends each edit with such an update. */
+const replacesListOrHeader = ({ updates }: UpdatePayload) => updates.some(({ path }) => LIST_OR_HEADER.test(path))
 
 /** Call before the first route. Import it only from the app's setup: a second copy would drop the listeners. */
 export function keepPlaceWhileEditing(router: Router): void {
@@ -36,11 +40,17 @@ export function keepPlaceWhileEditing(router: Router): void {
   })
   void router.isReady().then(() => (formerAliases.value = currentAliases()))
 
-  import.meta.hot?.on('vite:beforeUpdate', ({ updates }) => {
-    isListPartial = isApplyingEdit.value = updates.some(({ path }) => LIST_OR_HEADER.test(path))
+  function startEdit(): void {
+    isListPartial = true
+    isApplyingEdit.value = true
+  }
+  // The new list may come before the update that names it: a slide that loads meanwhile imports it.
+  watch(() => currentAliases().join(), startEdit, { flush: 'sync' })
+  import.meta.hot?.on('vite:beforeUpdate', payload => {
+    if (replacesListOrHeader(payload)) startEdit()
   })
-  import.meta.hot?.on('vite:afterUpdate', async () => {
-    if (!isListPartial) return
+  import.meta.hot?.on('vite:afterUpdate', async payload => {
+    if (!replacesListOrHeader(payload)) return
     // Slidev asks for its last slide in this tick, which would cancel the navigation below.
     await nextTick()
     isListPartial = false
