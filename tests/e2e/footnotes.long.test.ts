@@ -52,6 +52,6 @@ it('publishes a footnote that is a link, and numbers the notes of the article an
 
   const booklet = new Uint8Array(readFileSync(join(root, 'dist/livret.pdf')))
   const { text } = await extractText(booklet, { mergePages: true })
-  expect(text).toMatch(/sur trois\.\s*1[^]*millisecondes\.\s*2[^]*FAQ[^]*etcd\.io[^]*Entre deux salles/)
+  expect(text).toMatch(/1\. FAQ \(etcd\.io\S+#quorum\)\s+2\. Entre deux salles\./)
   expect(text).not.toContain('[^')
 })
