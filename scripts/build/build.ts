@@ -1,13 +1,14 @@
 /**
  * `npm run build`: checks the slides, then builds the public site into `dist/`, or with `--private` the speakers' into
- * `private/site/`. Options that are neither here nor in `options.ts`, such as `--base /talk/`, go to `slidev build`.
+ * `private/site/`. The options that it does not read, such as `--base /talk/`, go to `slidev build`.
  */
 import { cpSync, rmSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import process from 'node:process'
 import { exitWithNpm } from '../exit-with-npm.ts'
 import { ROOT } from '../deck/deck.ts'
-import { runMain } from '../main.ts'
+import { BUILD_OPTIONS } from '../deck/command-help.ts'
+import { runCommand } from '../main.ts'
 import { checkDeck } from './check-deck.ts'
 import { startBuild } from '../deck/once-per-build.ts'
 import { applyDeckOptions, commandArguments, splitOptions } from '../deck/options.ts'
@@ -23,17 +24,17 @@ import { takeSlideWarnings } from './export/slide-warnings.ts'
 import { addPdfs } from './site/pdfs.ts'
 import { addPreviews } from './site/previews.ts'
 import { runSlidev, type Check } from './slidev.ts'
-import { addNoJekyll, checkDestination, createTemporaryFolder, DIST, PRIVATE_SITE, writeSite } from './write-site.ts'
+import {
+  addNoJekyll,
+  checkBuiltSite,
+  checkDestination,
+  createTemporaryFolder,
+  DIST,
+  PRIVATE_SITE,
+  writeSite,
+} from './write-site.ts'
 
 export const defaultFolder = (): string => (isPublic() ? DIST : PRIVATE_SITE)
-
-const OPTIONS = {
-  'out': { type: 'string', short: 'o' },
-  'private': { type: 'boolean' },
-  'single-file': { type: 'boolean' },
-  'with-pdfs': { type: 'boolean' },
-  'without-prerendering': { type: 'boolean' },
-} as const
 
 /**
  * Builds the deck into a folder.
@@ -42,22 +43,29 @@ const OPTIONS = {
  * @throws Error naming a failed build, or options that exclude each other
  */
 async function buildTo(folder: string, args: string[], check?: Check): Promise<BuildReport> {
-  const { values, rest } = splitOptions(args, OPTIONS)
+  const { values, rest } = splitOptions(args, BUILD_OPTIONS)
   if (!values['single-file']) {
     const env = {
       ...(values['with-pdfs'] && { [PDFS_ENV]: '1' }),
       ...(values['without-prerendering'] && { [NO_PRERENDERING_ENV]: '1' }),
     }
-    const report = await runSlidev(['build', ...rest, '--out', folder], env, check)
+    const report = await runSlidevBuild(folder, rest, env, check)
     addNoJekyll(folder)
     return report
   }
   const conflictingOption = args.find(arg => /^--(?:base|router-mode|with-pdfs)(?:=|$)/.test(arg))
   if (conflictingOption)
     throw new Error(`--single-file goes without ${conflictingOption.split('=')[0]}: a file has no address of its own.`)
-  const slidevArgs = ['build', ...rest, ...SINGLE_FILE_OPTIONS, '--out', folder]
-  const report = await runSlidev(slidevArgs, { [SINGLE_FILE_ENV]: '1' }, check)
+  const report = await runSlidevBuild(folder, [...SINGLE_FILE_OPTIONS, ...rest], { [SINGLE_FILE_ENV]: '1' }, check)
   await inlineDeck(folder)
+  return report
+}
+
+/** @throws Error if Slidev fails, or ends without a site */
+async function runSlidevBuild(folder: string, args: string[], env: Record<string, string>, check?: Check) {
+  // The folder comes first: Slidev reads no option after a `--`, and would then empty `dist/` itself.
+  const report = await runSlidev(['build', '--out', folder, ...args], env, check)
+  checkBuiltSite(folder)
   return report
 }
 
@@ -91,7 +99,7 @@ export async function withBuiltDeck(
  * @returns the lines to print last
  */
 export async function buildDeck(args: string[], check: Check): Promise<string[]> {
-  const { out, 'single-file': isSingleFile, 'with-pdfs': hasPdfs } = splitOptions(args, OPTIONS).values
+  const { out, 'single-file': isSingleFile, 'with-pdfs': hasPdfs } = splitOptions(args, BUILD_OPTIONS).values
   const destination = resolve(ROOT, out ?? defaultFolder())
   checkDestination(destination)
   process.env[DESTINATION_ENV] = destination
@@ -122,7 +130,7 @@ async function writeSingleFile(built: string, destination: string): Promise<void
 
 async function main(): Promise<void> {
   exitWithNpm()
-  const { values } = splitOptions(commandArguments(), { ...OPTIONS, public: { type: 'boolean' } })
+  const { values } = splitOptions(commandArguments(), { ...BUILD_OPTIONS, public: { type: 'boolean' } })
   if (values.public && values.private) throw new Error('Choisissez entre --public et --private.')
   const args = applyDeckOptions()
   selectAudience(values.private ? 'speakers' : 'public')
@@ -132,4 +140,4 @@ async function main(): Promise<void> {
   for (const line of lines) console.log(line)
 }
 
-if (import.meta.main) await runMain(main)
+if (import.meta.main) await runCommand('build', main)

@@ -17,7 +17,8 @@ import { exitWithNpm } from '../exit-with-npm.ts'
 import { renderDocument, verifySingleFile, type DocumentFormat, type RenderCache } from './export/documents.ts'
 import { describeFailures } from './export/failures.ts'
 import { takeSlideWarnings } from './export/slide-warnings.ts'
-import { runMain } from '../main.ts'
+import { EXPORT_OPTIONS } from '../deck/command-help.ts'
+import { runCommand } from '../main.ts'
 import { checkDeck } from './check-deck.ts'
 import { startBuild } from '../deck/once-per-build.ts'
 import { applyDeckOptions, hasFlag } from '../deck/options.ts'
@@ -212,7 +213,7 @@ async function main(): Promise<void> {
   exitWithNpm()
   const { values, positionals } = parseArgs({
     args: applyDeckOptions(),
-    options: { 'format': { type: 'string', multiple: true }, 'without-appendix': { type: 'boolean' } },
+    options: EXPORT_OPTIONS,
     // Without the `--`, npm takes `--format` for one of its own options and passes only the value.
     allowPositionals: true,
   })
@@ -233,4 +234,4 @@ async function main(): Promise<void> {
   if (missing.length > 0) throw new Error(await describeFailures(missing, ROOT))
 }
 
-if (import.meta.main) await runMain(main)
+if (import.meta.main) await runCommand('export', main)
