@@ -1,6 +1,6 @@
 /** The frame and the colours of a slide. */
 import type { Plugin } from 'vite'
-import { replaceCode, replaceEach } from './patch.ts'
+import { ifUsed, replaceCode, replaceEach } from './patch.ts'
 
 const FRONTMATTER = 'props.route.meta.slide.frontmatter'
 
@@ -19,7 +19,7 @@ export const appearancePatches = (): Plugin[] => [
   ...replaceEach('mark-follows-fit', /@slidev\/client\/modules\/v-mark\.ts$/, [
     [/^/, `import { followFit } from '/components/slide/fit/marks.ts';`],
     [/const annotation = annotate\(.*/, '$&;followFit(el, annotation);'],
-  ]),
+  ]).map(ifUsed),
   // For `SLIDE_CONTENT_SELECTOR`. Without `loading-at-once`, it would match the footer while a slide loads.
   replaceCode(
     'slide-start',

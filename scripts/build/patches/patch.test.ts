@@ -42,7 +42,7 @@ const uncheckedPatches = [...editorPatches(), ...bugPatches(), ...appearancePatc
 )
 
 it.each(uncheckedPatches)('$name finds its target in the installed Slidev', ({ resolveId, transform }) => {
-  const files = globSync('node_modules/@slidev/client/{builtin,composables,internals,pages}/*.{ts,vue}').map(
+  const files = globSync('node_modules/@slidev/client/{builtin,composables,internals,modules,pages}/*.{ts,vue}').map(
     normalizePath,
   )
   if (resolveId) {

@@ -27,6 +27,9 @@ export const inBuild = (patch: Plugin): Plugin => ({ ...patch, apply: 'build' })
 
 export const inDevelopment = (patch: Plugin): Plugin => ({ ...patch, apply: 'serve' })
 
+/** For a file that a deck may not use, and that a build would then miss. `patch.test.ts` checks such a patch. */
+export const ifUsed = (patch: Plugin): Plugin => ({ ...patch, renderStart: undefined })
+
 export function replaceEach(name: string, id: RegExp, replacements: readonly [string | RegExp, string][]): Plugin[] {
   return replacements.map(([search, replacement], i) => replaceCode(`${name}-${i + 1}`, id, search, replacement))
 }
