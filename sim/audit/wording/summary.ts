@@ -4,12 +4,12 @@ import { plural } from '../../kernel/plural.ts'
 import { groupBy } from '../model/group-by.ts'
 import { isSafe, isStopped, OUTCOMES } from '../model/outcomes.ts'
 import type { ApplicationReport, Missing, Outcome, Report, WorkloadId, ZoneReport } from '../model/types.ts'
-import { keyOf, qualifiedName } from '../model/workload-id.ts'
-import { isProminent, listCells, listStops } from './table.ts'
+import { keyOf } from '../model/workload-id.ts'
+import { platformText, stoppedText } from './stops.ts'
+import { isProminent, listCells } from './table.ts'
 import { hasOutage, isDoubtful, isReducedAtWorst, listText, OUTCOME_LABELS, shortListText } from './text.ts'
 import { isWitnessShared, needsWitness, onlyAwaitsWitness } from './witness.ts'
 
-const MAX_CAUSES_NAMED = 3
 const MAX_SITES_NAMED = 3
 const MAX_NODES_NAMED = 6
 const MAX_NAMESPACES_NAMED = 12
@@ -202,8 +202,6 @@ export function scopeText({ zones, namespaces }: Report): string {
   return namespaces ? `${counts}, pour ${listText(namespaces)} seulement` : counts
 }
 
-const platformText = (count: number) => plural(count, 'composant de plateforme', 'composants de plateforme')
-
 /** Counts each cell of the site's column once, those of the platform included. */
 function findingsText(zone: ZoneReport): string {
   const cells = listCells(zone)
@@ -226,23 +224,4 @@ function findingsText(zone: ZoneReport): string {
     countOf('recovers') > 0 && plural(countOf('recovers'), 'coupure passagère', 'coupures passagères'),
   ]
   return parts.filter(Boolean).join(', ')
-}
-
-/** The API and the services that applications need come first. The others are named, or counted if they are many. */
-function stoppedText(zone: ZoneReport): string | undefined {
-  const { services, named, others } = listStops(zone)
-  const count = services.length + named.length + others.length
-  if (count === 0) return undefined
-  const platformCount = others.filter(cell => cell.isPlatform).length
-  const ownCount = others.length - platformCount
-  const subjects = [
-    ...services,
-    ...named.map(qualifiedName),
-    ...(ownCount > 0 ? [plural(ownCount, 'autre application', 'autres applications')] : []),
-    ...(platformCount > 0 ? [platformText(platformCount)] : []),
-  ]
-  const origins = [...named, ...others].flatMap(({ origin }) => (origin ? origin.name : []))
-  const causes = shortListText([...new Set(origins)], MAX_CAUSES_NAMED)
-  const causeText = origins.length > 0 ? ` (dont ${origins.length} à cause de ${causes})` : ''
-  return `${listText(subjects)} ${count > 1 ? 's’arrêtent' : 's’arrête'}${causeText}`
 }
