@@ -31,7 +31,7 @@ async function mountQuestions(nodes = createNodes({ 'est-1': 'paris', 'est-2': '
       return () =>
         audit.setup.value &&
         h(AuditAnswers, {
-          key: audit.clusterCount.value,
+          key: audit.questionsKey.value,
           setup: audit.setup.value,
           suspended: audit.suspendedAnswers.value,
           storageClasses: ['ceph', 'nfs'],

@@ -15,18 +15,14 @@ import AuditAnswers from './AuditAnswers.vue'
 import AuditCutLink from './AuditCutLink.vue'
 import AuditDetails from './AuditDetails.vue'
 import AuditDump from './AuditDump.vue'
+import AuditEarlierAnswers from './AuditEarlierAnswers.vue'
 import AuditProgress from './AuditProgress.vue'
 import AuditAnimation from './AuditAnimation.vue'
 import AuditSummary from './AuditSummary.vue'
 import AuditVerdict from './AuditVerdict.vue'
 
-const ANSWER_NOTICES = {
-  kept: 'C’est le même cluster : vos réponses sont conservées.',
-  dropped: 'C’est un autre cluster : vos réponses précédentes sont effacées.',
-}
-
 const audit = useAudit()
-const { reader, worker, sourceKind, clusterCount, clusterName, setup, suspendedAnswers, earlierAnswers, report } = audit
+const { reader, worker, sourceKind, questionsKey, clusterName, setup, suspendedAnswers, report } = audit
 /** The report line whose animation dialog is open: a lost site and, optionally, an application. */
 const { content: selection, ...panel } = usePanel<ReportSelection>()
 const result = useTemplateRef('result')
@@ -35,6 +31,8 @@ const namespace = ref('')
 const storageClasses = ref<readonly string[]>([])
 
 const isOutdated = computed(() => worker.progress.value?.task === 'audit')
+/** The page is reading a file or has refused one, so a notice on the previous file would seem to be about it. */
+const isAnotherFileInView = computed(() => reader.progress.value !== null || reader.error.value !== '')
 const hasAnswered = computed(() => hasAnswer(setup.value?.answers ?? {}))
 const namespaces = computed(() => [...new Set(setup.value?.cluster.workloads.map(each => each.namespace))].sort())
 const shownReport = computed(
@@ -46,7 +44,7 @@ const shownReport = computed(
     ),
 )
 
-watch(clusterCount, () => {
+watch(questionsKey, () => {
   namespace.value = ''
   storageClasses.value = report.value?.storageClasses ?? []
 })
@@ -96,9 +94,12 @@ async function loadDroppedFiles(event: DragEvent): Promise<void> {
       :class="{ floating: isOutdated && report }"
     />
     <div ref="result">
-      <p role="status" class="screen-only" :class="{ 'audit-notice': earlierAnswers }">
-        {{ earlierAnswers && ANSWER_NOTICES[earlierAnswers] }}
-      </p>
+      <AuditEarlierAnswers
+        :origin="audit.answersOrigin.value"
+        :last-answered="audit.lastAnswered.value"
+        :is-silent="isAnotherFileInView"
+        @take-back="audit.takeBackAnswers"
+      />
       <div v-if="setup && shownReport" :inert="isOutdated">
         <AuditSummary :report="shownReport" :setup="setup" :source-kind="sourceKind" @show="panel.open">
           <label v-if="namespaces.length > 1" class="audit-row screen-only">
@@ -111,7 +112,7 @@ async function loadDroppedFiles(event: DragEvent): Promise<void> {
         </AuditSummary>
       </div>
     </div>
-    <div v-if="setup" :key="clusterCount" class="audit-columns screen-only">
+    <div v-if="setup" :key="questionsKey" class="audit-columns screen-only">
       <section class="audit-card" aria-labelledby="audit-questions-title">
         <h2 id="audit-questions-title">Ce que kubectl ne dit pas</h2>
         <AuditAnswers
@@ -140,9 +141,6 @@ async function loadDroppedFiles(event: DragEvent): Promise<void> {
 [inert] {
   opacity: 0.5;
   transition: opacity 0.2s 0.2s;
-}
-main p.audit-notice {
-  margin-bottom: 10px;
 }
 .floating {
   position: fixed;

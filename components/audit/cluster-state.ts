@@ -1,17 +1,31 @@
-/** The cluster on the audit page, with what the user has said of it. Answers belong to the cluster, not to a file. */
-import { isSameCluster, labelOf, listSiteLabels, type Answers, type Cluster, type Setup } from '../../sim/ui/audit.ts'
+/**
+ * The cluster on the audit page, with what the user has said of it. Answers pass to another export only if a node's uid
+ * proves that it is the same cluster, or if the user takes them back. Opening a file only sets them aside.
+ */
+import { maxBy } from 'es-toolkit/array'
+import { isEqual } from 'es-toolkit/predicate'
+import { labelOf, listSiteLabels, shareUid, type Answers, type Cluster, type Setup } from '../../sim/ui/audit.ts'
 import { followSites, type SiteAnswer } from './follow-sites.ts'
 import type { ClusterSource } from './tasks.ts'
 
-export interface ClusterState {
+/** An export, and what the user has said of it. */
+export interface AnsweredCluster {
   readonly sourceKind: ClusterSource['kind']
-  /** A key for the questions, which start afresh with each other cluster. */
-  readonly clusterCount: number
   readonly setup: Setup
   readonly suspended: readonly SiteAnswer[]
   readonly typedName?: string
-  /** What became of the answers when this export was opened. Not set if there were none, or after a new one. */
-  readonly earlierAnswers?: 'kept' | 'dropped'
+  /** The cluster that was answered last has the highest. It is 0 before any answer. */
+  readonly recency: number
+}
+
+export interface ClusterState {
+  readonly current: AnsweredCluster
+  /** The clusters that were answered earlier, and whose answers can still come back. */
+  readonly setAside: readonly AnsweredCluster[]
+  /** A key for the questions, which start afresh each time that the answers are replaced. */
+  readonly questionsKey: number
+  /** Where the current answers come from. Not set if there are none, or after a new one. */
+  readonly origin?: 'kept' | 'taken-back'
 }
 
 export function openCluster(
@@ -19,22 +33,58 @@ export function openCluster(
   cluster: Cluster,
   sourceKind: ClusterSource['kind'],
 ): ClusterState {
-  const hadAnswers = previous !== null && (hasAnswer(previous.setup.answers) || previous.suspended.length > 0)
-  // A real cluster may have the names of the example's nodes.
-  if (previous?.sourceKind !== sourceKind || !isSameCluster(previous.setup.cluster.nodes, cluster.nodes)) {
-    const clusterCount = (previous?.clusterCount ?? 0) + 1
-    const earlierAnswers = hadAnswers ? 'dropped' : undefined
-    return { sourceKind, clusterCount, setup: { cluster, answers: {} }, suspended: [], earlierAnswers }
-  }
-  if (!hadAnswers)
-    return { ...previous, setup: { cluster, answers: previous.setup.answers }, earlierAnswers: undefined }
-  const next = withAnswers(previous, followSiteLabel(previous.setup, cluster), cluster)
-  return { ...next, earlierAnswers: 'kept' }
+  const known = previous ? [previous.current, ...previous.setAside] : []
+  const same = findLatest(known.filter(each => shareUid(each.setup.cluster.nodes, cluster.nodes)))
+  const unanswered = { sourceKind, setup: { cluster, answers: {} }, suspended: [], recency: 0 }
+  const current = same ? carryOver(same, cluster) : unanswered
+  const others = known.filter(each => each !== same && isAnswered(each))
+  const latest = findLatest(others)
+  const setAside = others.filter(each => each === latest || each.setup.cluster.nodes.some(node => node.uid))
+  const isStillCurrent = same !== undefined && same === previous?.current
+  const questionsKey = (previous?.questionsKey ?? 0) + (isStillCurrent ? 0 : 1)
+  return { current, setAside, questionsKey, origin: isAnswered(current) ? 'kept' : undefined }
 }
 
-export function withAnswers(state: ClusterState, changes: Answers, cluster = state.setup.cluster): ClusterState {
-  const { answers, suspended } = followSites(state.setup, changes, state.suspended, cluster)
-  return { ...state, setup: { cluster, answers }, suspended, earlierAnswers: undefined }
+export function withAnswers({ current, setAside, questionsKey }: ClusterState, changes: Answers): ClusterState {
+  const changed = follow(current, changes, current.setup.cluster)
+  return { current: { ...changed, recency: nextRecency(setAside) }, setAside, questionsKey }
+}
+
+/** The cluster that has the last answers given, unless the current one has the same. */
+export function findLastAnswered({ current, setAside }: ClusterState): AnsweredCluster | undefined {
+  const last = findLatest([current, ...setAside].filter(isAnswered))
+  if (last === undefined || last === current) return undefined
+  const areInUse =
+    isAnswered(current) && isEqual(carryOver(last, current.setup.cluster).setup.answers, current.setup.answers)
+  return areInUse ? undefined : last
+}
+
+/** Gives the current cluster the last answers given. The cluster that they come from keeps them too. */
+export function takeBackAnswers(state: ClusterState): ClusterState {
+  const { current, setAside, questionsKey } = state
+  const last = findLastAnswered(state)
+  if (last === undefined) return state
+  const { setup, suspended } = carryOver(last, current.setup.cluster)
+  const typedName = current.typedName ?? last.typedName
+  return {
+    current: { ...current, setup, suspended, typedName, recency: nextRecency(setAside) },
+    setAside,
+    questionsKey: questionsKey + 1,
+    origin: 'taken-back',
+  }
+}
+
+export const isAnswered = ({ setup, suspended }: AnsweredCluster) => hasAnswer(setup.answers) || suspended.length > 0
+
+const findLatest = (clusters: readonly AnsweredCluster[]) => maxBy(clusters, each => each.recency)
+const nextRecency = (setAside: readonly AnsweredCluster[]) => (findLatest(setAside)?.recency ?? 0) + 1
+
+const carryOver = (from: AnsweredCluster, cluster: Cluster) =>
+  follow(from, followSiteLabel(from.setup, cluster), cluster)
+
+function follow(from: AnsweredCluster, changes: Answers, cluster: Cluster): AnsweredCluster {
+  const { answers, suspended } = followSites(from.setup, changes, from.suspended, cluster)
+  return { ...from, setup: { cluster, answers }, suspended }
 }
 
 /** An empty text, list or table is no answer. */

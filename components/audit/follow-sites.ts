@@ -25,7 +25,7 @@ const QUESTION_ORDER = ['etcd', 'loadBalancer', 'witness', 'storageClasses']
 /**
  * An answer follows its site's nodes if they stay together. Otherwise it is suspended: the audit does without it until
  * they are together again, as when a site is renamed node by node, or until the user answers anew.
- * @param cluster another export of the same cluster, if one was opened
+ * @param cluster another export, if the answers pass to one
  */
 export function followSites(
   previous: Setup,
@@ -81,6 +81,9 @@ function successorOf(site: string, previous: Setup, { cluster, answers }: Setup)
   const nodes = cluster.nodes.filter(node => names.has(node.name))
   // It lasts as long as members of an external etcd are there.
   if (nodes.length === 0) return listSites(after[0]).find(each => each === resolveSite(after[0], site))
+  // In another export, a node whose label was corrected takes no answer away from a site that still has its name.
+  const keepsItsName = after.some(setup => nodes.some(node => siteOfNode(setup, node) === site))
+  if (cluster !== previous.cluster && keepsItsName) return site
   const successors = after.flatMap(setup =>
     listSites(setup).filter(each => nodes.every(node => siteOfNode(setup, node) === each)),
   )

@@ -8,7 +8,7 @@ export { checkCount, InputError, isDumpFileName, LIMITS, REDO_ADVICE, TABLE_COMM
 export { collectObjects } from '../audit/input/read-dump.ts'
 export { readCluster, type DumpFile } from '../audit/read-files.ts'
 export { isStopped, OUTCOMES } from '../audit/model/outcomes.ts'
-export { isSameCluster } from '../audit/model/same-cluster.ts'
+export { shareUid } from '../audit/model/same-cluster.ts'
 export { animateLoss } from '../audit/scenes/animation.ts'
 export { findLabLayout } from '../audit/scenes/lab-layout.ts'
 export type { MemberGroup, MembersView } from '../audit/scenes/members.ts'

@@ -52,6 +52,13 @@ async function openPage(options?: BrowserContextOptions) {
 const openFile = (page: Page, name: string, content: string) =>
   page.locator('[type=file]').setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(content) })
 
+/** Pastes a table of control planes. */
+async function pasteTable(page: Page, zones: Record<string, string>): Promise<void> {
+  const rows = Object.entries(zones).map(([name, zone]) => `${name} Ready master 1d v1.30.1 ${zone}`)
+  await page.getByLabel('Sortie de kubectl').fill(['NAME STATUS ROLES AGE VERSION ZONE', ...rows].join('\n'))
+  await page.getByRole('button', { name: 'Analyser' }).click()
+}
+
 /** Clicks before the worker can answer. */
 const cancelNextAudit = (page: Page) =>
   page.evaluate(() => {
@@ -143,20 +150,18 @@ it('keeps the report and the answers when a file is no dump, and runs a cancelle
   expect(browserErrors).toEqual([])
 })
 
-it('keeps the answers for another export of the cluster or a cancelled one, and says when it drops them', async () => {
+it('takes back the answers in one click, after a table, a cancelled file or a wrong one', async () => {
   const { page, summary, click, browserErrors } = await openPage()
-  const rows = Object.entries({ cp1: 'Paris', cp2: 'Paris', cp3: 'Lyon' }).map(
-    ([name, zone]) => `${name} Ready master 1d v1.30.1 ${zone}`,
-  )
-  await page.getByLabel('Sortie de kubectl').fill(['NAME STATUS ROLES AGE VERSION ZONE', ...rows].join('\n'))
-  await click('Analyser')
+  await pasteTable(page, { cp1: 'Paris', cp2: 'Paris', cp3: 'Lyon' })
   await summary.getByText('control plane seul').waitFor()
   const balancer = page.getByLabel('Où est le load balancer')
   await balancer.selectOption('Lyon')
 
   await openFile(page, 'prod.json', DUMP)
   await summary.getByText('Cluster prod').waitFor()
-  await page.getByRole('status').getByText('conservées').waitFor()
+  expect(await balancer.inputValue()).toBe('')
+  await click('Reprendre')
+  await summary.getByText('load balancer perdu').waitFor()
   expect([await balancer.inputValue(), await page.getByLabel('n4', { exact: true }).count()]).toEqual(['Lyon', 1])
 
   await cancelNextAudit(page)
@@ -167,8 +172,19 @@ it('keeps the answers for another export of the cluster or a cancelled one, and 
 
   await click('Relancer')
   await summary.getByText('Cluster other').waitFor()
-  await page.getByRole('status').getByText('effacées').waitFor()
-  expect([await balancer.inputValue(), browserErrors]).toEqual(['', []])
+  const notice = page.getByRole('status').getByText('sans vos réponses')
+  await notice.waitFor()
+  expect(await balancer.inputValue()).toBe('')
+
+  await openFile(page, 'logo.png', '\u0089PNG')
+  await page.getByRole('alert').waitFor()
+  expect([await notice.count(), await page.getByRole('button', { name: 'Reprendre' }).count()]).toEqual([0, 1])
+
+  await openFile(page, 'prod.json', DUMP)
+  await summary.getByText('Cluster prod').waitFor()
+  await click('Reprendre')
+  await summary.getByText('load balancer perdu').waitFor()
+  expect(browserErrors).toEqual([])
 })
 
 it('reads the JSON files of a chosen folder, and not its logs', async () => {
