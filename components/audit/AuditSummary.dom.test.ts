@@ -2,7 +2,7 @@ import { mount } from '@vue/test-utils'
 import { expect, it } from 'vitest'
 import { animateLoss, auditCluster, createExample, DUMP_REMINDER, findLabLayout } from '../../sim/ui/audit.ts'
 import type { PlatformView } from '../../sim/ui/platform.ts'
-import { createWorkload } from '../../sim/audit/example.ts'
+import { createNode, createWorkload } from '../../sim/audit/example.ts'
 import { controlPlanes, NODES, PINNED_TO_A, setupOf, statefulSet } from '../../tests/support/sim/audit/cluster.ts'
 import AuditCutLink from './AuditCutLink.vue'
 import AuditSummary from './AuditSummary.vue'
@@ -88,7 +88,17 @@ it('names what stops on each of two sites, and shows those rows however many are
     ...statefulSet('db', 'b', 'x'),
   ])
   expect(summary.text()).toMatch(
-    /Sans A, production\/app0.*10.autres applications.*Sans B, production\/db et production\/queue/,
+    /Sans A\s: production\/app0.*10.autres applications.*Sans B\s: production\/db et production\/queue/,
   )
   expect([rows.length, rows.includes('production/queue')]).toEqual([12, true])
+})
+
+it.each<[Record<string, string>, RegExp | null]>([
+  [{ cp0: 'A', cp1: '' }, null],
+  [{ cp1: 'B', cp2: 'C' }, /cp1 à B au lieu de A\s; cp2 à C au lieu de B/],
+])('with the typed sites %j, says beside the verdict which labels they contradict', (sites, expected) => {
+  const setup = setupOf([...controlPlanes('AAB'), createNode('bare', '')], { sites: { ...sites, bare: 'A' } })
+  const summary = mount(AuditSummary, { props: { setup, report: auditCluster(setup), sourceKind: 'dump' } })
+  const notes = summary.findAll('[role=note]').map(note => note.text())
+  expect(notes).toEqual(expected ? [expect.stringMatching(expected)] : [])
 })

@@ -5,7 +5,7 @@ import {
   brokenText,
   clusterTitle,
   DUMP_REMINDER,
-  listStopSentences,
+  listVerdictDetails,
   OUTCOME_LABELS,
   OUTCOMES,
   overallVerdict,
@@ -23,6 +23,8 @@ import { plural } from '../../sim/ui/numbers.ts'
 import { foldRows } from './fold-rows.ts'
 import { leftToRight } from './site-order.ts'
 import AuditFold from './AuditFold.vue'
+import AuditOverriddenLabels from './AuditOverriddenLabels.vue'
+import AuditSentence from './AuditSentence.vue'
 import AuditTable from './AuditTable.vue'
 import AuditVerdict from './AuditVerdict.vue'
 
@@ -38,7 +40,8 @@ const table = computed(() => {
   const zones = report.zones.toSorted((a, b) => a.siteLabel.localeCompare(b.siteLabel) || rankOf(a) - rankOf(b))
   return foldRows(withoutSharedCondition({ ...report, zones }))
 })
-const stopSentences = computed(() => listStopSentences(report))
+const verdict = computed(() => overallVerdict(report))
+const details = computed(() => listVerdictDetails(report))
 const shownOutcomes = computed(() => {
   const lines = report.zones.flatMap(zone => [zone.controlPlane, ...zone.applications])
   return OUTCOMES.filter(outcome => lines.some(line => line.outcome === outcome))
@@ -57,9 +60,14 @@ const today = new Date().toLocaleDateString('fr-FR', { dateStyle: 'long' })
       >
       <span class="date"> · {{ today }}</span>
     </p>
-    <h2 class="verdict"><AuditVerdict :line="overallVerdict(report)" /></h2>
-    <p v-if="setup.cluster.hasPods && stopSentences.length > 0" class="screen-only">{{ stopSentences.join(' ') }}</p>
-    <p v-if="!['down', 'unknown'].includes(overallVerdict(report).outcome)">{{ DUMP_REMINDER }}</p>
+    <h2 class="verdict">
+      <AuditVerdict :line="verdict"><AuditSentence :text="verdict.summary" /></AuditVerdict>
+    </h2>
+    <AuditOverriddenLabels :setup="setup" />
+    <p v-for="sentence in setup.cluster.hasPods ? details : []" :key="sentence" class="screen-only">
+      <AuditSentence :text="sentence" />
+    </p>
+    <p v-if="!['down', 'unknown'].includes(verdict.outcome)">{{ DUMP_REMINDER }}</p>
     <AuditTable v-if="table.rows.length > 0" :zones="table.columns" :rows="table.rows" @show="emit('show', $event)" />
     <div class="audit-row folds">
       <AuditFold v-for="{ rows, label } in table.folds" :key="label" :label="label">

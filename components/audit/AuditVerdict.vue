@@ -26,10 +26,12 @@ const partsOf = (summary: string) => summary.replace(/ sur (?=\d)/, '\u00a0sur\u
       <path :d="iconPath(STYLES[line.outcome].icon)" />
     </svg>
     <span>
-      <template v-for="(part, i) in partsOf(line.summary)" :key="i">
-        <wbr v-if="i > 0" />
-        <span>{{ part }}</span>
-      </template>
+      <slot>
+        <template v-for="(part, i) in partsOf(line.summary)" :key="i">
+          <wbr v-if="i > 0" />
+          <span>{{ part }}</span>
+        </template>
+      </slot>
     </span>
   </strong>
 </template>

@@ -7,12 +7,14 @@ import { uniq } from 'es-toolkit/array'
 import { ZONE_LABEL } from '../worlds/platform/kubernetes/node-spec.ts'
 import { judgeSite } from './judge-site.ts'
 import { checkCount, LIMITS } from './model/limits.ts'
-import { countUnplacedNodes, listSites, listSiteSetups } from './model/sites.ts'
+import { countUnplacedNodes, listSites, listSiteSetups, nodeNamesOn, UNKNOWN_SITE } from './model/sites.ts'
 import type { Report, Setup, ZoneReport } from './model/types.ts'
+import { toWorkloadId } from './model/workload-id.ts'
 import { auditIsolation } from './rules/control-plane.ts'
 import { describeSite } from './wording/lines.ts'
 import { listNotes, listUnseen } from './wording/notes.ts'
 import { listFindings, sortZones } from './wording/summary.ts'
+import { listCells } from './wording/table.ts'
 
 /** @param onProgress receives the share of the simulations done so far */
 export function auditCluster(setup: Setup, onProgress?: (share: number) => void): Report {
@@ -23,6 +25,7 @@ export function auditCluster(setup: Setup, onProgress?: (share: number) => void)
   const losses = setups.flatMap(each => listSites(each).map(site => [each, site] as const))
   const zones = losses.map((loss, i) => auditSite(...loss, share => onProgress?.((i + share) / losses.length)))
   const isComplete = canClearCluster(setup) && missing === undefined
+  const unplacedNodes = uniq(setups.flatMap(each => [...nodeNamesOn(each, UNKNOWN_SITE)]))
   const openClasses = uniq(zones.flatMap(zone => zone.workloads.flatMap(each => each.storageClasses ?? []))).sort()
   return {
     clusterName: setup.cluster.name,
@@ -30,6 +33,8 @@ export function auditCluster(setup: Setup, onProgress?: (share: number) => void)
     isComplete,
     missing,
     absentNodes: absentNodes.length > 0 ? absentNodes : undefined,
+    unplacedNodes: unplacedNodes.length > 0 ? unplacedNodes : undefined,
+    unjudged: zones.length === 0 ? listRows(setups[0], onProgress) : undefined,
     zones: sortZones(zones),
     alreadyBroken: workloads
       .filter(({ pods, desired, signs }) => pods.length < desired && !signs.lacksPods)
@@ -53,4 +58,10 @@ export const canClearCluster = (setup: Setup) =>
 
 export function auditSite(setup: Setup, site: string, onProgress?: (share: number) => void): ZoneReport {
   return describeSite(judgeSite(setup, site, onProgress), setup.answers.siteLabel ?? ZONE_LABEL)
+}
+
+/** Workloads become applications while a site is judged, so this judges the one that stands for all unplaced nodes. */
+function listRows(setup: Setup, onProgress?: (share: number) => void): Report['unjudged'] {
+  const cells = listCells(auditSite(setup, UNKNOWN_SITE, onProgress))
+  return cells.map(cell => ({ ...toWorkloadId(cell), isPlatform: cell.isPlatform }))
 }

@@ -67,6 +67,7 @@ it('tells the worst finding in the headline, and a stop of the DNS only if it st
       const [, expected] = (
         [
           [all.some(isStopped), /s’arrête/],
+          [has('unknown'), /non évalué/],
           [all.some(isDoubtful), /à vérifier/],
           [has('degraded'), /service réduit/],
           [has('recovers'), /coupure/],
@@ -74,7 +75,7 @@ it('tells the worst finding in the headline, and a stop of the DNS only if it st
         ] as const
       ).find(([applies]) => applies)!
       expect(headline).toMatch(expected)
-      expect(headline.includes('aucun arrêt')).toBe(!all.some(isStopped))
+      expect(headline.includes('aucun arrêt')).toBe(!all.some(isStopped) && !has('unknown'))
       expect(headline.includes('le DNS')).toBe(all.some(line => line.dependency && isStopped(line)))
     }),
     RUNS,

@@ -23,7 +23,7 @@ export {
   unifySiteNames,
   withSiteLabel,
 } from '../audit/model/sites.ts'
-export { findMisspeltSites, listNodeSites } from '../audit/model/typed-sites.ts'
+export { findMisspeltSites, listNodeSites, listOverriddenLabels } from '../audit/model/typed-sites.ts'
 export type {
   Answers,
   ApplicationReport,
@@ -43,13 +43,21 @@ export {
   DUMP_REMINDER,
   keepNamespaces,
   listHeadlines,
-  listStopSentences,
+  listVerdictDetails,
   overallVerdict,
   scopeText,
   tallyOutcomes,
   unseenText,
 } from '../audit/wording/summary.ts'
 export { listStops, tableOf, type Cell, type Row } from '../audit/wording/table.ts'
-export { apiLabel, brokenText, groupByCause, isolationText, OUTCOME_LABELS, sitesLike } from '../audit/wording/text.ts'
+export {
+  apiLabel,
+  brokenText,
+  groupByCause,
+  isolationText,
+  OUTCOME_LABELS,
+  shortListText,
+  sitesLike,
+} from '../audit/wording/text.ts'
 export { withoutSharedCondition } from '../audit/wording/witness.ts'
 export { isSameWorkload, qualifiedName } from '../audit/model/workload-id.ts'

@@ -187,6 +187,25 @@ it('takes back the answers in one click, after a table, a cancelled file or a wr
   expect(browserErrors).toEqual([])
 })
 
+it('judges a cluster with the same node names by its own labels, and says when typed sites contradict them', async () => {
+  const { page, summary, click, browserErrors } = await openPage()
+  await pasteTable(page, { cp1: '', cp2: '', cp3: '' })
+  await summary.getByRole('heading', { name: 'indiquez le site de cp1' }).waitFor()
+  for (const [node, site] of Object.entries({ cp1: 'paris', cp2: 'metz', cp3: 'lyon' })) {
+    await page.getByLabel(node, { exact: true }).fill(site)
+    await page.keyboard.press('Tab')
+  }
+  await summary.getByRole('heading', { name: 'Aucun arrêt trouvé' }).waitFor()
+
+  await pasteTable(page, { cp1: 'paris', cp2: 'paris', cp3: 'lyon' })
+  await summary.getByRole('heading', { name: 'Sans paris, l’API s’arrête' }).waitFor()
+  await click('Reprendre')
+  await summary.getByRole('note').getByText('cp2 à metz au lieu de paris').waitFor()
+  expect(await page.getByLabel('cp2', { exact: true }).inputValue()).toBe('metz')
+  await page.evaluate(AXE_SOURCE)
+  expect([...(await audit(page)), ...browserErrors]).toEqual([])
+})
+
 it('reads the JSON files of a chosen folder, and not its logs', async () => {
   const folder = await mkdtemp(join(tmpdir(), 'audit-'))
   onTestFinished(() => rm(folder, { recursive: true }))

@@ -6,7 +6,7 @@ import editDistance from 'damerau-levenshtein'
 import { uniq } from 'es-toolkit/array'
 import { nearestName } from '../../kernel/nearest-name.ts'
 import { InputError } from './limits.ts'
-import { listSiteSetups, simplifySiteName, siteOfNode, UNKNOWN_SITE } from './sites.ts'
+import { labelOf, listSiteSetups, simplifySiteName, siteOfNode, UNKNOWN_SITE } from './sites.ts'
 import type { Setup } from './types.ts'
 
 /** Written before a name, it confirms that the site is none of the others. No label can start with it. */
@@ -25,6 +25,21 @@ export function listNodeSites(setup: Setup): string[] {
   return uniq(sites)
     .filter(site => site !== UNKNOWN_SITE)
     .sort()
+}
+
+/** The nodes that the user has put on another site than their label says. */
+export function listOverriddenLabels(setup: Setup): { node: string; site: string; label: string }[] {
+  // Zones before regions, since the zone is the label that the questions show.
+  const keys = listSiteSetups(setup)
+    .map(({ answers }) => answers.siteLabel)
+    .reverse()
+  return setup.cluster.nodes.flatMap(node => {
+    const site = siteOfNode(setup, node)
+    const labels = keys.map(key => labelOf(node, key)).filter(Boolean)
+    const isTyped = Object.hasOwn(setup.answers.sites ?? {}, node.name) && setup.answers.sites![node.name] !== ''
+    const isOverridden = isTyped && labels.length > 0 && !labels.includes(site)
+    return isOverridden ? { node: node.name, site, label: labels[0] } : []
+  })
 }
 
 /** A site given to some nodes whose name is one typing mistake away from that of another site, and that other site. */

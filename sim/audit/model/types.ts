@@ -370,6 +370,10 @@ export interface Report {
   readonly missing?: Missing
   /** Set if pods run on nodes that the input lacks. */
   readonly absentNodes?: readonly string[]
+  /** Set if nodes have no site. */
+  readonly unplacedNodes?: readonly string[]
+  /** Set if no node has a site, which leaves `zones` empty: the rows that the table would have. */
+  readonly unjudged?: readonly (WorkloadId & { readonly isPlatform: boolean })[]
   /** The workloads that lack pods before any loss. Those that have none are in no application. */
   readonly alreadyBroken: readonly (WorkloadId & { readonly ready: number; readonly desired: number })[]
   /** Worst first. */

@@ -16,6 +16,8 @@ const REPORT_FIELDS: Record<keyof Report | 'unacknowledged', string> = {
   isComplete: 'faux s’il manque des nœuds, le site d’un nœud, les pods, un namespace ou un type d’objet',
   missing: 'les `namespaces` et les types (`kinds`) à ajouter à l’export, s’il y en a',
   absentNodes: 'les nœuds qui portent des pods et manquent dans l’export, s’il y en a',
+  unplacedNodes: 'les nœuds sans site, s’il y en a',
+  unjudged: 'si aucun site n’est connu, les applications de l’export, qui restent sans verdict',
   survives: 'vrai si l’export est complet et sans constat',
   zones:
     'la perte de chaque site, la pire d’abord : `zone`, `siteLabel`, `api` (`up`, `down` ou `unknown`), `apiReason`, puis les verdicts `controlPlane`, `applications` et `workloads`',

@@ -1,16 +1,17 @@
 /** Reduces a report to what was found for each site, and narrows it to some namespaces. */
+import { partition } from 'es-toolkit/array'
 import { lowerFirst } from 'es-toolkit/string'
 import { plural } from '../../kernel/plural.ts'
 import { groupBy } from '../model/group-by.ts'
 import { isSafe, isStopped, OUTCOMES } from '../model/outcomes.ts'
 import type { ApplicationReport, Missing, Outcome, Report, WorkloadId, ZoneReport } from '../model/types.ts'
 import { keyOf } from '../model/workload-id.ts'
-import { platformText, stoppedText } from './stops.ts'
+import { fatalSitesText, hasStop, listStopSentences, platformText, stoppedText } from './stops.ts'
 import { isProminent, listCells } from './table.ts'
 import { hasOutage, isDoubtful, isReducedAtWorst, listText, OUTCOME_LABELS, shortListText } from './text.ts'
+import { isEvaluated, listUnevaluatedRows, unevaluatedNamesText, unevaluatedText, unplacedText } from './unevaluated.ts'
 import { isWitnessShared, needsWitness, onlyAwaitsWitness } from './witness.ts'
 
-const MAX_SITES_NAMED = 3
 const MAX_NODES_NAMED = 6
 const MAX_NAMESPACES_NAMED = 12
 const WITNESS_CONDITION = 'si le témoin du stockage est sur un troisième site'
@@ -54,6 +55,7 @@ export function keepNamespaces(report: Report, namespaces: readonly string[]): R
     namespaces,
     survives: report.isComplete && listFindings(zones).length === 0,
     zones: sortZones(zones),
+    unjudged: report.unjudged?.filter(isChosen),
     alreadyBroken: report.alreadyBroken.filter(isChosen),
     notes: [`Ce rapport se limite à : ${namespaces.join(', ')}.`, ...report.notes],
     unseen: [`les autres namespaces${hiddenText}`, ...report.unseen],
@@ -62,11 +64,11 @@ export function keepNamespaces(report: Report, namespaces: readonly string[]): R
 
 /** Worst first. Sites that share a headline are side by side, in alphabetical order. */
 export const sortZones = (zones: readonly ZoneReport[]) =>
-  [...groupBy(zones.toSorted(compareZones), findingsText).values()].flatMap(alike =>
+  [...groupBy(zones.toSorted(compareZones), zone => findingsText(zone)).values()].flatMap(alike =>
     alike.sort((a, b) => (`${a.siteLabel} ${a.zone}` < `${b.siteLabel} ${b.zone}` ? -1 : 1)),
   )
 
-/** A lost API, then the most stopped applications, the most that are not safe, and the most outages. */
+/** A lost API, then the most applications that stop, that are not evaluated, that are not safe, and that return. */
 function compareZones(a: ZoneReport, b: ZoneReport): number {
   const compareCounts = (predicate: (line: ApplicationReport) => unknown) =>
     b.applications.filter(predicate).length - a.applications.filter(predicate).length
@@ -74,6 +76,7 @@ function compareZones(a: ZoneReport, b: ZoneReport): number {
     Number(b.api === 'down') - Number(a.api === 'down') ||
     compareCounts(line => isStopped(line) && isProminent(line)) ||
     compareCounts(isStopped) ||
+    compareCounts(line => line.outcome === 'unknown') ||
     compareCounts(line => !isSafe(line)) ||
     compareCounts(line => line.outcome === 'recovers')
   )
@@ -96,24 +99,31 @@ function missingText({ namespaces, kinds }: Missing): string {
 
 /** One sentence for each site, worst first. Sites with the same findings share theirs, as all do a shared condition. */
 function listSiteHeadlines(report: Report): string[] {
-  const { zones, isComplete } = report
-  if (zones.length === 0) return ['Aucun site n’est connu : rien n’a été évalué.']
+  const { zones, isComplete, unplacedNodes } = report
+  if (zones.length === 0) return [unplacedText(report)]
   if (report.absentNodes) return [absentNodesText(report.absentNodes)]
   if (zones.length === 1 && isComplete) return [`Ce cluster n’a qu’un site : sans ${zones[0].zone}, tout s’arrête.`]
   const isShared = isWitnessShared(report)
   const provisoOf = (zone: ZoneReport) =>
     needsWitness(zone) && !isShared ? `. Cela ne vaut que ${WITNESS_CONDITION}` : ''
-  const headlines = [...groupBy(zones, zone => findingsText(zone) + provisoOf(zone))].map(([text, alike]) => {
-    const sites = alike.map(({ zone }) => zone)
-    return `Sans ${listText(sites, 'ou')} : ${text}.`
-  })
-  return isShared ? [SHARED_CONDITION, ...headlines] : headlines
+  const sentencesOf = (some: readonly ZoneReport[]) =>
+    [...groupBy(some, zone => findingsText(zone, unplacedNodes) + provisoOf(zone))].map(([text, alike]) => {
+      const sites = alike.map(({ zone }) => zone)
+      return `Sans ${listText(sites, 'ou')} : ${text}.`
+    })
+  const condition = isShared ? [SHARED_CONDITION] : []
+  if (!unplacedNodes) return [...condition, ...sentencesOf(zones)]
+  // Only a certain stop comes before what is not evaluated.
+  const [fatal, others] = partition(zones, hasStop)
+  return [...sentencesOf(fatal), unplacedText(report), ...condition, ...sentencesOf(others)]
 }
 
 const absentNodesText = (names: readonly string[]) =>
   `Pas de verdict : des pods tournent sur ${shortListText(names, MAX_NODES_NAMED)}, que l’export n’a pas. Refaites-le avec tous les nœuds.`
 
-export const hasStop = (zone: ZoneReport) => zone.api === 'down' || zone.applications.some(isStopped)
+/** Whether the headline of some site says that no stop was found. */
+export const findsNoStop = (report: Report) =>
+  report.zones.some(zone => !hasStop(zone) && isEvaluated(zone, report.unplacedNodes))
 
 /** The worst finding of the whole report. An incomplete dump is announced first, and is never safe. */
 export function overallVerdict(report: Report): ShortVerdict {
@@ -125,15 +135,17 @@ export function overallVerdict(report: Report): ShortVerdict {
 
 function findWorstVerdict(report: Report): ShortVerdict {
   const { zones, isComplete } = report
-  if (zones.length === 0)
-    return { outcome: 'unknown', summary: 'Aucun site n’est connu : indiquez celui de chaque nœud.' }
+  if (zones.length === 0) return { outcome: 'unknown', summary: unevaluatedText(report)! }
   if (report.absentNodes) return { outcome: 'unknown', summary: absentNodesText(report.absentNodes) }
-  const fatal = zones.filter(hasStop)
   if (zones.length === 1 && isComplete) return { outcome: 'down', summary: listHeadlines(report)[0] }
   const proviso = zones.some(needsWitness) ? ` Le reste ne tient que ${WITNESS_CONDITION}.` : ''
-  if (fatal.length > 0) return { outcome: 'down', summary: fatalSitesText(fatal) + proviso }
-  if (zones.some(zone => zone.api === 'unknown'))
-    return { outcome: 'unknown', summary: `L’API n’est pas évaluée : indiquez où tourne le control plane.${proviso}` }
+  const fatal = zones.filter(hasStop)
+  const unevaluated = unevaluatedText(report)
+  if (fatal.length > 0) {
+    const sentences = [fatalSitesText(fatal), unevaluated].filter(Boolean)
+    return { outcome: 'down', summary: sentences.join(' ') + proviso }
+  }
+  if (unevaluated) return { outcome: 'unknown', summary: unevaluated + proviso }
   const cells = zones.flatMap(zone => [zone.controlPlane, ...listCells(zone)])
   const hasApplications = zones.some(zone => zone.applications.length > 0)
   const hasOutages = cells.some(hasOutage)
@@ -151,23 +163,10 @@ function findWorstVerdict(report: Report): ShortVerdict {
   return { outcome: hasOutages ? 'recovers' : 'serving', summary: `${noStop}, quel que soit le site perdu.` }
 }
 
-const stopSentence = (alike: readonly ZoneReport[]) =>
-  `Sans ${listText(
-    alike.map(({ zone }) => zone),
-    'ou',
-  )}, ${stoppedText(alike[0])}.`
-
-/** What stops without each site, if the overall verdict has room only for the names of the sites. */
-export function listStopSentences({ zones, absentNodes }: Report): string[] {
-  const fatal = zones.filter(hasStop)
-  if (fatal.length < 2 || absentNodes) return []
-  return [...groupBy(fatal, stoppedText).values()].map(stopSentence)
-}
-
-function fatalSitesText(zones: readonly ZoneReport[]): string {
-  if (zones.length === 1) return stopSentence(zones)
-  if (zones.length > MAX_SITES_NAMED) return `Il y a ${zones.length} sites que vous ne pouvez pas perdre.`
-  return `Vous ne pouvez perdre ${zones.map(({ zone }) => `ni ${zone}`).join(zones.length > 2 ? ', ' : ' ')}.`
+/** The names for which the overall verdict has no room: what stops, then what is not evaluated. */
+export function listVerdictDetails(report: Report): string[] {
+  if (report.absentNodes) return []
+  return [...listStopSentences(report.zones.filter(hasStop)), unevaluatedNamesText(report) ?? []].flat()
 }
 
 /** How many cells of the site's column have each outcome, worst first, as its headline counts them. */
@@ -183,8 +182,9 @@ export function tallyOutcomes(zone: ZoneReport): ShortVerdict[] {
 const countCells = (cells: readonly ApplicationReport[], outcome: Outcome) =>
   cells.filter(cell => countedOutcomeOf(cell) === outcome).length
 
-/** Every doubt counts as `conditional`, unless it cannot stop the application. */
+/** Every doubt on a verdict counts as `conditional`, unless it cannot stop the application. */
 function countedOutcomeOf(line: ApplicationReport): Outcome {
+  if (line.outcome === 'unknown') return 'unknown'
   if (isDoubtful(line)) return 'conditional'
   return isReducedAtWorst(line) ? 'degraded' : line.outcome
 }
@@ -194,8 +194,8 @@ export const clusterTitle = ({ clusterName }: Report) =>
 
 export const unseenText = ({ unseen }: Report) => `Hors de vue : ${listText(unseen)}.`
 
-export function scopeText({ zones, namespaces }: Report): string {
-  const cells = zones.slice(0, 1).flatMap(listCells)
+export function scopeText({ zones, unjudged, namespaces }: Report): string {
+  const cells = unjudged ?? zones.slice(0, 1).flatMap(listCells)
   const platformCount = cells.filter(cell => cell.isPlatform).length
   const applications = plural(cells.length - platformCount, 'application', 'applications')
   const counts = platformCount > 0 ? `${applications}, ${platformText(platformCount)}` : applications
@@ -203,7 +203,7 @@ export function scopeText({ zones, namespaces }: Report): string {
 }
 
 /** Counts each cell of the site's column once, those of the platform included. */
-function findingsText(zone: ZoneReport): string {
+function findingsText(zone: ZoneReport, unplacedNodes?: readonly string[]): string {
   const cells = listCells(zone)
   const countOf = (outcome: Outcome) => countCells(cells, outcome)
   const doubtCount = countOf('conditional')
@@ -213,9 +213,12 @@ function findingsText(zone: ZoneReport): string {
     const count = countCells(cells.filter(hasOutage), outcome)
     return count > 0 ? ` (dont ${count} avec une coupure certaine)` : ''
   }
+  const noStop = `aucun arrêt ${hasOutages ? 'durable ' : ''}trouvé${cells.length > 0 ? '' : ' pour l’API'}`
+  const unevaluatedCount = listUnevaluatedRows([zone]).length
   const parts = [
-    stoppedText(zone) ?? (hasOutages ? 'aucun arrêt durable trouvé' : 'aucun arrêt trouvé'),
+    stoppedText(zone) ?? (isEvaluated(zone, unplacedNodes) && noStop),
     zone.api === 'unknown' && 'API non évaluée',
+    unevaluatedCount > 0 && plural(unevaluatedCount, 'non évalué', 'non évalués') + outagesAmong('unknown'),
     zone.controlPlane.outcome === 'degraded' && 'aucun pod n’est remplacé',
     hasApiOutage && 'coupure de l’API',
     zone.controlPlane.outcome === 'conditional' && 'API sous condition',
@@ -223,5 +226,6 @@ function findingsText(zone: ZoneReport): string {
     countOf('degraded') > 0 && `${countOf('degraded')} en service réduit${outagesAmong('degraded')}`,
     countOf('recovers') > 0 && plural(countOf('recovers'), 'coupure passagère', 'coupures passagères'),
   ]
-  return parts.filter(Boolean).join(', ')
+  // Nothing else is left to say of a table of nodes in which a worker has no site.
+  return parts.filter(Boolean).join(', ') || 'l’API survit'
 }

@@ -5,7 +5,7 @@ import { isSafe } from '../model/outcomes.ts'
 import type { Report, ZoneReport } from '../model/types.ts'
 import { qualifiedName } from '../model/workload-id.ts'
 import { listFixes } from './advice.ts'
-import { clusterTitle, DUMP_REMINDER, hasStop, listHeadlines, scopeText, unseenText } from './summary.ts'
+import { clusterTitle, DUMP_REMINDER, findsNoStop, listHeadlines, scopeText, unseenText } from './summary.ts'
 import { isProminent, tableOf, type Row } from './table.ts'
 import {
   apiLabel,
@@ -61,7 +61,7 @@ export function formatReport(fullReport: Report, hints: readonly string[], hasDe
     [
       `${[clusterTitle(report), scopeText(report)].filter(Boolean).join(' : ')}.`,
       ...listHeadlines(report),
-      ...(report.zones.every(hasStop) ? [] : [DUMP_REMINDER]),
+      ...(findsNoStop(report) ? [DUMP_REMINDER] : []),
       unseenText(report),
     ],
     [...atRisk, ...reduced].flatMap(formatRow),
