@@ -119,7 +119,8 @@ export function measureSlides(slides: Element[]): DrawnSlide[] {
 
     const svgs = content.flatMap(elementsOf).filter(element => element instanceof SVGSVGElement)
     const labels = svgs
-      .filter(svg => shrunk.length > 0 || isReduced(svg))
+      // A simulation may choose to draw several small scenes.
+      .filter(svg => shrunk.length > 0 || (isReduced(svg) && !svg.closest('.run')))
       .flatMap(svg => {
         const px = smallestTextOf(elementsOf(svg))
         const units = svg.viewBox.baseVal

@@ -69,6 +69,7 @@ export const SLIDES: Record<string, Slide> = {
     body: `<Picture name="mono-control-plane" :click="0" />\n\n${bullets(8)}`,
     warning: /libellés/,
   },
+  'simulation': { body: `${bullets(2)}\n\n<Run />`, header: 'scenario: three-zero-raft' },
   'small-text': { body: `${fence(lines(18))}\n\n<div class="text-sm">Une précision en <code>14px</code>.</div>` },
   'smaller-texts': { body: `${bullets(9)}\n\n<p text-xs>Une note.</p>\n<p style="font-size: 13px">Une autre.</p>` },
   'tiny-text': { body: `${TEXT}<p style="font-size: 9px">Un crédit.</p>`, keepsSize: true },

@@ -9,6 +9,11 @@ import type { Step } from './steps.ts'
 /** Shares of the slide's height. No picture is taken under the second. */
 const WANTED_IMAGE_HEIGHT = 2 / 5
 const MIN_PICTURE_HEIGHT = 1 / 5
+/**
+ * A simulation arranges its own scenes and panels, which must not resize the slide. At this share, a scene under its
+ * caption has legible labels.
+ */
+const WANTED_RUN_HEIGHT = 5 / 8
 
 /** The labels of the deck's own drawings change at each click, so the kit's smallest size stands for them. */
 const KIT_DRAWINGS = 'svg.scene, svg.shapes'
@@ -19,7 +24,7 @@ interface Size {
   height: number
 }
 
-/** An image, a video or an SVG. A row of images has several. */
+/** An image, a video, an SVG or a simulation. A row of images has several. */
 interface Graphic {
   element: Block
   /** On the page, whatever the scale of the body. Null for a small image, which follows that scale. */
@@ -84,7 +89,7 @@ export function releasePictures(blocks: Block[]): void {
 }
 
 function graphicsOf(block: Block): Block[] {
-  if (block.matches('img, video, svg')) return [block]
+  if (block.matches('img, video, svg, .run')) return [block]
   // Mermaid draws in a shadow tree.
   if (block.shadowRoot)
     return [...block.shadowRoot.children].filter(child => child instanceof SVGElement && 'viewBox' in child) as Block[]
@@ -92,7 +97,7 @@ function graphicsOf(block: Block): Block[] {
 }
 
 function measureGraphic(element: Block, page: HTMLElement, pageScale: number): Graphic {
-  const isDiagram = labelSizeOf(element) !== null
+  const isDiagram = element.matches('.run') || labelSizeOf(element) !== null
   const wantedShare = wantedShareOf(element, page, pageScale)
   if (!isDiagram && wantedShare > 1) return { element, wanted: null, isDiagram }
   const { width, height } = drawnSizeOf(element)
@@ -103,6 +108,7 @@ function measureGraphic(element: Block, page: HTMLElement, pageScale: number): G
 /** The wanted size of a graphic, as a share of its present one. */
 function wantedShareOf(graphic: Block, page: HTMLElement, pageScale: number): number {
   const { height } = drawnSizeOf(graphic)
+  if (graphic.matches('.run')) return (page.offsetHeight * WANTED_RUN_HEIGHT) / height
   const labelUnits = labelSizeOf(graphic)
   if (labelUnits === null) return (page.offsetHeight * WANTED_IMAGE_HEIGHT) / height
   const heightUnits = (graphic as SVGSVGElement).viewBox.baseVal.height
@@ -123,7 +129,7 @@ function drawnSizeOf(graphic: Block): Size {
 function naturalSizeOf(graphic: Block): Size | null {
   if (graphic instanceof HTMLImageElement) return { width: graphic.naturalWidth, height: graphic.naturalHeight }
   if (graphic instanceof HTMLVideoElement) return { width: graphic.videoWidth, height: graphic.videoHeight }
-  return (graphic as SVGSVGElement).viewBox.baseVal
+  return graphic instanceof SVGSVGElement ? graphic.viewBox.baseVal : null
 }
 
 /** The size of a diagram's smallest label, in the units of its `viewBox`. Null for an image. */

@@ -5,6 +5,9 @@ import { checkPortrait } from '../../e2e/portrait-checks.ts'
 import { checkSlides, SCREEN_SIZES } from '../../e2e/slide-checks.ts'
 import { startDeck, type Deck } from '../../e2e/support.ts'
 import { TALK_DIST } from '../../support/project.ts'
+import { SLIDE_SHEETS } from '../../../scripts/build/export/documents.ts'
+import { withSheets } from '../../../scripts/build/export/sheets.ts'
+import { takeSlideWarnings } from '../../../scripts/build/export/slide-warnings.ts'
 import { readDeck, ROOT } from '../../../scripts/deck/deck.ts'
 import { countForSuite } from '../../support/amount.ts'
 import { failOnProblems } from '../report.ts'
@@ -27,6 +30,15 @@ it.each([...SCREEN_SIZES.keys()].slice(0, countForSuite(1, SCREEN_SIZES.length))
     )
   },
 )
+
+it.each(['clicks', 'cases'])('no page of print=%s shrinks, or gets a warning', async mode => {
+  const { slides } = await readDeck()
+  const source = { ...SLIDE_SHEETS, url: `${deck.url}print?print=${mode}`, slides }
+  const shrunk = await withSheets(deck.browser, source, page =>
+    page.locator('.print-slide-container:has([data-shrunk])').evaluateAll(sheets => sheets.map(({ id }) => id)),
+  )
+  failOnProblems([...shrunk.map(id => `page ${id} shrinks`), ...takeSlideWarnings()], 'Shorten or split these slides.')
+})
 
 it('tables stay above the source line under the header that logos add', async () => {
   const withTable = (await readDeck()).slides.filter(({ content }) => /^\|---/m.test(content))
