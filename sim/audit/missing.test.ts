@@ -145,6 +145,16 @@ describe('the annotation of a pool that the dump lacks', () => {
     expect([caveatsOfWeb(balanced('web')), caveatsOfWeb(balanced('web'), ...stopped)]).toEqual([[], []])
   })
 
+  it('does not spread to other applications, beside a route to a deleted Gateway', () => {
+    const sftp = [...createWorkload('Deployment', 'sftp', ['a', 'b']), balanced('sftp')]
+    const route = {
+      kind: 'HTTPRoute',
+      metadata: { namespace: 'production', name: 'old' },
+      spec: { parentRefs: [{ name: 'deleted' }], rules: [{ backendRefs: [{ name: 'sftp' }] }] },
+    }
+    expect(caveatsOfWeb(...sftp, ...speakers, route)).toEqual([])
+  })
+
   it('is a doubt on what the ingress publishes, or may publish', () => {
     const proxy = [...createWorkload('Deployment', 'traefik', ['a', 'b']), balanced('traefik'), ...speakers]
     const spec = { ingressClassName: 'traefik', defaultBackend: { service: { name: 'web' } } }

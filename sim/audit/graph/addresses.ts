@@ -3,7 +3,7 @@ import { uniq } from 'es-toolkit/array'
 import type { Dump } from '../input/dump.ts'
 import { ROUTE_KINDS } from '../input/route-rules.ts'
 import { groupBy } from '../model/group-by.ts'
-import { threatensAddress, type Restriction } from '../model/restriction.ts'
+import { isMet, threatensAddress, type Restriction } from '../model/restriction.ts'
 import type { Link } from '../model/types.ts'
 import { findLocalPolicy, restrictToLocalPods } from './local-policy.ts'
 import { createAnnouncerFinder } from './network.ts'
@@ -19,11 +19,19 @@ interface Address {
 
 /** Returns a function that gives what announces the addresses of the workload at a position, and their restrictions. */
 export function createAddressFinder(inventory: Inventory, entries: ReadonlyMap<number, readonly Link[]>) {
-  const { dump, servicesOf } = inventory
+  const { dump, workloads, servicesOf } = inventory
   const [byService, byRoutedWorkload] = [indexServiceAddresses(inventory), indexRouteAddresses(inventory)]
   const addressesAt = (position: number) => servicesOf(position).flatMap(key => byService.get(key) ?? [])
   const addressesOf = ({ backends }: Link) => backends.flatMap(addressesAt)
   const hasAddress = (service: string) => byService.has(service) || listPublished(dump, service).length > 0
+
+  /** A workload that is only guessed to be a proxy passes on what a site's loss does to it, not its leftovers. */
+  function lossesThrough(proxy: Link): Restriction[] {
+    const restrictions = addressesOf(proxy).flatMap(each => each.restrictions)
+    const losses = restrictions.filter(threatensAddress)
+    const isIngress = proxy.backends.some(i => workloads[i].role === 'ingress')
+    return isIngress ? losses : losses.filter(each => !isMet(each, new Set()))
+  }
 
   /** @param possibleProxies those that may publish it by routes or Services that the dump lacks */
   return (position: number, possibleProxies: readonly Link[]) => {
@@ -39,7 +47,7 @@ export function createAddressFinder(inventory: Inventory, entries: ReadonlyMap<n
     const areAllAnnounced = areAllKnown && announcers.length === addresses.length
     const isOnlyWay = areAllKnown && addresses.length === 1 && announcers.every(link => link.isCertain)
     const possible = uniq(possibleProxies.flatMap(addressesOf))
-    const possibleLosses = possible.flatMap(each => each.restrictions).filter(threatensAddress)
+    const possibleLosses = uniq(possibleProxies.flatMap(lossesThrough))
     return {
       announcers: [
         ...(areAllAnnounced ? announcers : announcers.map(asUncertain)),
