@@ -85,6 +85,12 @@ it('gives each cluster its own answers when the user goes back to it', () => {
   expect(answersAfter(PROD, ...steps, STAGING)).toMatchObject({ loadBalancer: 'lyon', witness: undefined })
 })
 
+it('does not offer another cluster’s answers in place of a cluster’s own', () => {
+  const steps: Step[] = [ANSWERS, STAGING, { loadBalancer: 'lyon' }, PROD]
+  expect(findLastAnswered(play(PROD, ...steps))).toBeUndefined()
+  expect(answersAfter(PROD, ...steps, TAKE_BACK)).toMatchObject(ANSWERS)
+})
+
 it('offers what was changed on a table, beside the answers that the export had', () => {
   const steps: Step[] = [ANSWERS, TABLE, TAKE_BACK]
   expect(findLastAnswered(play(PROD, ...steps, PROD))).toBeUndefined()

@@ -39,7 +39,7 @@ export function openCluster(
   const current = same ? carryOver(same, cluster) : unanswered
   const others = known.filter(each => each !== same && isAnswered(each))
   const latest = findLatest(others)
-  const setAside = others.filter(each => each === latest || each.setup.cluster.nodes.some(node => node.uid))
+  const setAside = others.filter(each => each === latest || hasUids(each))
   const isStillCurrent = same !== undefined && same === previous?.current
   const questionsKey = (previous?.questionsKey ?? 0) + (isStillCurrent ? 0 : 1)
   return { current, setAside, questionsKey, origin: isAnswered(current) ? 'kept' : undefined }
@@ -50,12 +50,15 @@ export function withAnswers({ current, setAside, questionsKey }: ClusterState, c
   return { current: { ...changed, recency: nextRecency(setAside) }, setAside, questionsKey }
 }
 
-/** The cluster that has the last answers given, unless the current one has the same. */
+/** The cluster that has the last answers given, unless they would only repeat or replace the current one's own. */
 export function findLastAnswered({ current, setAside }: ClusterState): AnsweredCluster | undefined {
   const last = findLatest([current, ...setAside].filter(isAnswered))
   if (last === undefined || last === current) return undefined
-  const areInUse =
-    isAnswered(current) && isEqual(carryOver(last, current.setup.cluster).setup.answers, current.setup.answers)
+  if (!isAnswered(current)) return last
+  // Exports that share a uid are one entry, so two entries with uids are two clusters.
+  const isAnotherCluster = hasUids(current) && hasUids(last)
+  if (isAnotherCluster) return undefined
+  const areInUse = isEqual(carryOver(last, current.setup.cluster).setup.answers, current.setup.answers)
   return areInUse ? undefined : last
 }
 
@@ -76,6 +79,7 @@ export function takeBackAnswers(state: ClusterState): ClusterState {
 
 export const isAnswered = ({ setup, suspended }: AnsweredCluster) => hasAnswer(setup.answers) || suspended.length > 0
 
+const hasUids = ({ setup }: AnsweredCluster) => setup.cluster.nodes.some(node => node.uid)
 const findLatest = (clusters: readonly AnsweredCluster[]) => maxBy(clusters, each => each.recency)
 const nextRecency = (setAside: readonly AnsweredCluster[]) => (findLatest(setAside)?.recency ?? 0) + 1
 
