@@ -95,8 +95,9 @@ describe('what is not evaluated', () => {
 
 it.each([
   ['AAB', ['one', 'two'], 'Sans A, l’API s’arrête, ainsi que 2 applications.'],
+  ['AAB', ['one'], 'Sans A, l’API s’arrête, ainsi qu’une application.'],
   ['ABC', ['one', 'two'], 'Sans A, 2 applications s’arrêtent.'],
-  ['ABC', ['a-name-that-fills-a-line'], 'Sans A, 1 application s’arrête.'],
+  ['ABC', ['a-name-that-fills-a-line'], 'Sans A, une application s’arrête.'],
 ])('with votes on %s, counts %j in the headline, and names them below it', (zones, names, headline) => {
   const report = audit(controlPlanes(zones), NODES.slice(3), ...names.map(name => statefulSet(name, 'a', name)))
   expect(overallVerdict(report).summary).toBe(headline)

@@ -61,10 +61,11 @@ function shortStoppedText(zone: ZoneReport): string {
   const ownCount = rows.length - platformCount
   const subjects = [
     ...services.slice(0, 1).map(text => ({ text, count: 1 })),
-    { text: plural(ownCount, 'application', 'applications'), count: ownCount },
-    { text: platformText(platformCount), count: platformCount },
+    { text: ownCount === 1 ? 'une application' : plural(ownCount, 'application', 'applications'), count: ownCount },
+    { text: platformCount === 1 ? 'un composant de plateforme' : platformText(platformCount), count: platformCount },
   ].filter(({ count }) => count > 0)
   const [first, second] = [subjects[0], subjects.at(1)]
   const clause = `${first.text} ${first.count > 1 ? 's’arrêtent' : 's’arrête'}`
-  return second ? `${clause}, ainsi que ${second.text}` : clause
+  if (second === undefined) return clause
+  return `${clause}, ainsi ${second.count === 1 ? 'qu’' : 'que '}${second.text}`
 }
