@@ -1,14 +1,13 @@
 /** The written version: the length of its main path, its paragraphs, and the figures that must not play. */
 import { expect, it } from 'vitest'
-import { mainSectionsOf, wordCountOf } from '../../../core/article/reading-time.ts'
+import { mainSectionsOf, readingMinutesOf } from '../../../core/article/reading-time.ts'
 import { readDeck, ROOT } from '../../../scripts/deck/deck.ts'
 import { readingOf } from '../../../scripts/build/reading/plugin.ts'
 import { slideTexts } from '../../support/text/deck-text.ts'
 import { numbersIn } from '../../support/text/paragraphs.ts'
 import { failOnProblems } from '../report.ts'
 
-/** About eighteen minutes of reading. */
-const MAX_MAIN_WORDS = 3603
+const MAX_MINUTES = 18
 const MAX_NUMBERS = 2
 /** No program can count ideas, but a longer paragraph rarely has only one. */
 const MAX_WORDS = 70
@@ -21,10 +20,10 @@ const paragraphs = (await slideTexts())
   .filter(({ kind, text }) => kind === 'written' && !/^Sources?\s:/.test(text))
 
 it('has a short main path', () => {
-  const words = wordCountOf(mainSectionsOf(article))
+  const minutes = readingMinutesOf(mainSectionsOf(article))
   failOnProblems(
-    words > MAX_MAIN_WORDS ? [`${words} words`] : [],
-    `Keep it to ${MAX_MAIN_WORDS} words: take a slide out of “article:” in slides.md, or move a paragraph to a folded slide.`,
+    minutes > MAX_MINUTES ? [`${minutes} minutes`] : [],
+    `Keep it to ${MAX_MINUTES} minutes: take a slide out of “article:” in slides.md, or move a paragraph to a folded slide.`,
   )
 })
 
