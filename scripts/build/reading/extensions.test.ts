@@ -55,6 +55,7 @@ describe.each([
     ['1. [ ] Reste', '<li>☐ Reste</li>'],
     ['> [!WARNING]\n> Sauvegardez.', '<strong>Attention</strong><br>Sauvegardez.'],
     ['Voir https://etcd.io/docs.', '<a href="https://etcd.io/docs">https://etcd.io/docs</a>.'],
+    ['Testez https://$HOST:6443/readyz.', '>https://$HOST:6443/readyz</a>.'],
     ['Soit $q_1 < n^2$.', '<msub><mi>q</mi><mn>1</mn></msub><mo>&lt;</mo><msup><mi>n</mi><mn>2</mn></msup>'],
     ['Soit\n$$ {1}\n\\frac{n}{2}\n- 1\n$$', 'display="block"><semantics><mrow><mfrac><mi>n</mi><mn>2</mn></mfrac>'],
   ])('reads %j', async (markdown, html) => {
