@@ -125,7 +125,7 @@ export function measureSlides(slides: Element[]): DrawnSlide[] {
         const px = smallestTextOf(elementsOf(svg))
         const units = svg.viewBox.baseVal
         // Only the layout of a Mermaid graph has a direction.
-        const hasDirection = /^(?:flowchart|stateDiagram|class|er)/.test(svg.ariaRoleDescription ?? '')
+        const hasDirection = /^(?:flowchart|stateDiagram|class|er)/.test(svg.getAttribute('aria-roledescription') ?? '')
         const isDiagramTall = hasDirection && units.height / svg.clientHeight > units.width / svg.clientWidth
         return px === null ? [] : { px: px / screenPxPerPx, isDiagramTall }
       })

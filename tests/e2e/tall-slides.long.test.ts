@@ -30,8 +30,9 @@ afterAll(async () => {
   rmSync(root, { recursive: true })
 })
 
+/** With the animations, since a transition delays the sizes that the fit reads. */
 async function open(path: string, viewport = { width: 1280, height: 720 }): Promise<Page> {
-  const { context, browserErrors } = await deck.open({ viewport })
+  const { context, browserErrors } = await deck.open({ viewport, reducedMotion: 'no-preference' })
   onTestFinished(async () => {
     await context.close()
     expect(browserErrors).toEqual([])

@@ -51,6 +51,10 @@ export const SLIDES: Record<string, Slide> = {
   'sized-photo': { body: `<img src="/salle.svg" class="h-60">\n\n${bullets(5)}`, hasLargeImage: true },
   'photo-in-a-box': { body: `<div><img src="/salle.svg" class="w-100"></div>\n\n${bullets(5)}`, hasLargeImage: true },
   'low-resolution-photo': { body: `![Une salle](/petite-salle.svg)\n\n${bullets(5)}`, hasLargeImage: true },
+  'photo-at-a-click': { body: `${bullets(5)}\n\n<img v-click src="/salle.svg">`, hasLargeImage: true, clicks: 1 },
+  'photos-in-a-grid': {
+    body: `<div class="grid grid-cols-2">${'<img src="/salle.svg" class="h-auto w-full">'.repeat(4)}</div>`,
+  },
   'photo-and-listing': { body: PHOTO + fence(lines(10)) },
   'photo-without-room': { body: PHOTO + bullets(9) },
   'small-image': { body: `![Une pastille](/pastille.svg)\n\n${bullets(6)}`, keepsSize: true },
@@ -69,9 +73,10 @@ export const SLIDES: Record<string, Slide> = {
     body: `<Picture name="mono-control-plane" :click="0" />\n\n${bullets(8)}`,
     warning: /libellés/,
   },
-  'simulation': { body: `${bullets(2)}\n\n<Run />`, header: 'scenario: three-zero-raft' },
+  'simulation': { body: `${bullets(2)}\n\n<Run />`, header: 'scenario: three-zero-raft\nclicks: 0' },
   'small-text': { body: `${fence(lines(18))}\n\n<div class="text-sm">Une précision en <code>14px</code>.</div>` },
   'smaller-texts': { body: `${bullets(9)}\n\n<p text-xs>Une note.</p>\n<p style="font-size: 13px">Une autre.</p>` },
+  'small-text-at-a-click': { body: `${bullets(11)}\n\n<p v-click class="text-sm">Une note.</p>`, clicks: 1 },
   'tiny-text': { body: `${TEXT}<p style="font-size: 9px">Un crédit.</p>`, keepsSize: true },
   'tiny-text-and-list': {
     body: `${bullets(11)}\n\n<p style="font-size: 9px">Un crédit.</p>`,

@@ -29,6 +29,9 @@ interface Graphic {
   element: Block
   /** On the page, whatever the scale of the body. Null for a small image, which follows that scale. */
   wanted: Size | null
+  ownHeight: number
+  /** Its `max-height`, or Infinity if that is not a length. */
+  ownLimit: number
   isDiagram: boolean
 }
 
@@ -76,15 +79,24 @@ export function holdPicture(picture: Picture, step: Step, page: HTMLElement): vo
     element.style.setProperty('--min-picture-height', `${height}px`)
     return frameHeight + height
   })
-  const lowest = Math.min(ownHeight, Math.ceil(page.offsetHeight * MIN_PICTURE_HEIGHT) / step.scale)
-  const minHeight = Math.max(hasGivenUpHeight ? lowest : 0, ...heights)
+  const lowest = Math.ceil(page.offsetHeight * MIN_PICTURE_HEIGHT) / step.scale
+  const minHeight = Math.max(hasGivenUpHeight ? Math.min(ownHeight, lowest) : 0, ...heights)
   block.style.setProperty('--min-picture-height', `${minHeight}px`)
+  for (const image of graphics.filter(({ isDiagram }) => !isDiagram)) limitImage(image, step, lowest)
+}
+
+/** An image that fills the width of a grid's cell neither follows the scale of the body, nor gives up height. */
+function limitImage({ element, ownHeight, ownLimit }: Graphic, { imageShare, scale }: Step, lowest: number): void {
+  const height = Math.max(lowest, (ownHeight * imageShare) / scale)
+  if (imageShare === 1) element.style.removeProperty('--max-picture-height')
+  else element.style.setProperty('--max-picture-height', `${Math.min(height, ownLimit)}px`)
 }
 
 export function releasePictures(blocks: Block[]): void {
   for (const { style } of blocks.flatMap(block => [block, ...graphicsOf(block)])) {
     style.removeProperty('--min-picture-width')
     style.removeProperty('--min-picture-height')
+    style.removeProperty('--max-picture-height')
   }
 }
 
@@ -99,10 +111,17 @@ function graphicsOf(block: Block): Block[] {
 function measureGraphic(element: Block, page: HTMLElement, pageScale: number): Graphic {
   const isDiagram = element.matches('.run') || labelSizeOf(element) !== null
   const wantedShare = wantedShareOf(element, page, pageScale)
-  if (!isDiagram && wantedShare > 1) return { element, wanted: null, isDiagram }
   const { width, height } = drawnSizeOf(element)
+  const isSmallImage = !isDiagram && wantedShare > 1
   const share = Math.min(1, wantedShare)
-  return { element, wanted: { width: width * share, height: height * share }, isDiagram }
+  const { maxHeight } = getComputedStyle(element)
+  return {
+    element,
+    wanted: isSmallImage ? null : { width: width * share, height: height * share },
+    ownHeight: height,
+    ownLimit: maxHeight.endsWith('px') ? parseFloat(maxHeight) : Infinity,
+    isDiagram,
+  }
 }
 
 /** The wanted size of a graphic, as a share of its present one. */

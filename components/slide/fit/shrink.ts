@@ -21,10 +21,22 @@ export interface Fit {
   blocks: Block[]
 }
 
+/** The slides that have needed more than a look. The others are spared the restyling that `data-fitting` costs. */
+const adjustedPages = new WeakSet<HTMLElement>()
+
 /** @param pageScale what `zoom:` and `margins:` make of the slide before it shrinks */
 export function fitSlide(page: HTMLElement, pageScale: number): Fit {
   const bodies = [...page.querySelectorAll<HTMLElement>(BODIES)]
+  // Reading their styles also starts the transitions of a click, which `data-fitting` would skip.
   const blocks = bodies.flatMap(blocksOf)
+  page.toggleAttribute('data-fitting', adjustedPages.has(page))
+  const scale = fitBodies(page, pageScale, bodies, blocks)
+  page.removeAttribute('data-fitting')
+  return { scale, blocks }
+}
+
+/** @returns the scale of the bodies */
+function fitBodies(page: HTMLElement, pageScale: number, bodies: HTMLElement[], blocks: Block[]): number {
   const pictureBlocks = blocks.filter(isPicture)
   const steps = stepsOf(pageScale)
   const [first, last] = [steps[0], steps.at(-1)!]
@@ -66,16 +78,18 @@ export function fitSlide(page: HTMLElement, pageScale: number): Fit {
   apply(first)
   page.removeAttribute('data-cut')
   // An upright phone lets the slide scroll instead.
-  if (getComputedStyle(page).position === 'static') return { scale: 1, blocks }
+  if (getComputedStyle(page).position === 'static') return 1
 
   wideBlocks = blocks.filter(block => excessWidthOf(block, page, 1) > TOLERANCE_PX)
   const needsNothing = fits(first) && pictureBlocks.every(block => isLargeEnough(block, page, pageScale))
-  if (needsNothing) return { scale: 1, blocks }
+  if (needsNothing) return 1
 
+  adjustedPages.add(page)
+  page.toggleAttribute('data-fitting', true)
   pictures = measurePictures(pictureBlocks, page, pageScale)
   const step = fits(first) ? first : shrink()
   const { height, width } = excessAt(step)
   // Read by `core/paper/overflow.ts`.
   page.toggleAttribute('data-cut', height * step.scale > FOOTER_GAP_PX || width * step.scale > GUTTER_PX)
-  return { scale: step.scale, blocks }
+  return step.scale
 }
