@@ -148,6 +148,15 @@ it('stops text and code at the sizes of stock Slidev', async () => {
   expect(await expectFit(copiesOf(page, 'endless'), 'endless')).toMatchObject({ text: 17.6, code: 12 })
 })
 
+it.each(['photo-in-a-short-box', 'photo-in-a-narrow-box'])('keeps the %s clear of the text', async alias => {
+  const page = await open(`${alias}?replay=0`)
+  await expectFit(copiesOf(page, alias), alias)
+  const image = (await copiesOf(page, alias).locator('img').boundingBox())!
+  const text = (await copiesOf(page, alias).locator('p, li').first().boundingBox())!
+  const gaps = [text.y - image.y - image.height, text.x - image.x - image.width]
+  expect(Math.max(...gaps)).toBeGreaterThan(-3)
+})
+
 it('does not enlarge a small image', async () => {
   const page = await open('small-image?replay=0')
   await expect.poll(async () => (await copiesOf(page, 'small-image').evaluate(measure)).image).toBe(40)

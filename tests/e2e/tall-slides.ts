@@ -55,6 +55,14 @@ export const SLIDES: Record<string, Slide> = {
   'photos-in-a-grid': {
     body: `<div class="grid grid-cols-2">${'<img src="/salle.svg" class="h-auto w-full">'.repeat(4)}</div>`,
   },
+  'photo-in-a-short-box': {
+    body: `<div class="h-60"><img src="/salle.svg" class="h-full"></div>\n\n${bullets(6)}`,
+    hasLargeImage: true,
+  },
+  'photo-in-a-narrow-box': {
+    body: `<div class="flex"><div class="w-90"><img src="/salle.svg"></div><p>À côté.</p></div>\n\n${bullets(6)}`,
+    hasLargeImage: true,
+  },
   'photo-and-listing': { body: PHOTO + fence(lines(10)) },
   'photo-without-room': { body: PHOTO + bullets(9) },
   'small-image': { body: `![Une pastille](/pastille.svg)\n\n${bullets(6)}`, keepsSize: true },

@@ -23,6 +23,7 @@ export function blocksOf(block: Block): Block[] {
 }
 
 export const isPicture = (element: Element): boolean => element.matches(PICTURES)
+export const isArea = (element: Element): boolean => element.matches(AREAS)
 
 /**
  * How far the content goes past the bottom of its area, or of the slide in a layout that has none.

@@ -5,6 +5,7 @@
 import { MIN_TEXT_PX } from '../../../core/paper/overflow.ts'
 import { hasOwnText, TOLERANCE_PX, type Block } from './measure.ts'
 import type { Step } from './steps.ts'
+import { releaseSizes } from './wrappers.ts'
 
 /** Shares of the slide's height. No picture is taken under the second. */
 const WANTED_IMAGE_HEIGHT = 2 / 5
@@ -73,6 +74,8 @@ export function holdPicture(picture: Picture, step: Step, page: HTMLElement): vo
   const { block, graphics, ownHeight, frameHeight, hasGivenUpHeight } = picture
   const heights = graphics.map(({ element, wanted, isDiagram }) => {
     const share = isDiagram ? step.diagramShare : step.imageShare
+    // The last slide's codes come at a click, and take the height that is left so that the slide keeps its size.
+    if (element.matches('.qr')) return 0
     if (!wanted) return hasGivenUpHeight ? ownHeight * share : 0
     const [width, height] = [wanted.width, wanted.height].map(px => Math.ceil((px * share) / step.scale))
     element.style.setProperty('--min-picture-width', `${width}px`)
@@ -92,13 +95,7 @@ function limitImage({ element, ownHeight, ownLimit }: Graphic, { imageShare, sca
   else element.style.setProperty('--max-picture-height', `${Math.min(height, ownLimit)}px`)
 }
 
-export function releasePictures(blocks: Block[]): void {
-  for (const { style } of blocks.flatMap(block => [block, ...graphicsOf(block)])) {
-    style.removeProperty('--min-picture-width')
-    style.removeProperty('--min-picture-height')
-    style.removeProperty('--max-picture-height')
-  }
-}
+export const releasePictures = (blocks: Block[]): void => releaseSizes(blocks.flatMap(graphicsOf))
 
 function graphicsOf(block: Block): Block[] {
   if (block.matches('img, video, svg, .run')) return [block]

@@ -6,6 +6,7 @@ import { blocksOf, excessHeightOf, excessWidthOf, isPicture, TOLERANCE_PX, type 
 import { holdPicture, isLargeEnough, measurePictures, releasePictures, type Picture } from './pictures.ts'
 import { holdSmallTexts, measureTexts, releaseTexts } from './small-text.ts'
 import { firstStepThat, stepsOf, type Step } from './steps.ts'
+import { growWrappers, measureWrappers, releaseSizes, type Wrapper } from './wrappers.ts'
 
 /** Between the bottom of the content and the footer. */
 const FOOTER_GAP_PX = 14
@@ -41,6 +42,7 @@ function fitBodies(page: HTMLElement, pageScale: number, bodies: HTMLElement[], 
   const steps = stepsOf(pageScale)
   const [first, last] = [steps[0], steps.at(-1)!]
   let pictures: Picture[] = []
+  let wrappers: Wrapper[] = []
   let wideBlocks: Block[] = []
 
   function apply(step: Step): void {
@@ -48,6 +50,7 @@ function fitBodies(page: HTMLElement, pageScale: number, bodies: HTMLElement[], 
     page.style.setProperty('--text-floor', `${step.minTextPx / pageScale}px`)
     for (const body of bodies) body.toggleAttribute('data-shrunk', step.scale < 1)
     for (const picture of pictures) holdPicture(picture, step, page)
+    growWrappers(wrappers)
   }
 
   function excessAt(step: Step): { height: number; width: number } {
@@ -73,6 +76,7 @@ function fitBodies(page: HTMLElement, pageScale: number, bodies: HTMLElement[], 
     return firstStepThat(fits, steps)
   }
 
+  releaseSizes(blocks)
   releasePictures(pictureBlocks)
   releaseTexts(page)
   apply(first)
@@ -86,6 +90,8 @@ function fitBodies(page: HTMLElement, pageScale: number, bodies: HTMLElement[], 
 
   adjustedPages.add(page)
   page.toggleAttribute('data-fitting', true)
+  // A layout without an area is itself a block, and its size is the slide's.
+  wrappers = measureWrappers(blocks, pictureBlocks).filter(({ element }) => !bodies.includes(element as HTMLElement))
   pictures = measurePictures(pictureBlocks, page, pageScale)
   const step = fits(first) ? first : shrink()
   const { height, width } = excessAt(step)
