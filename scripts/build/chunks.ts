@@ -85,29 +85,32 @@ export function assignChunks(graph: Graph): Map<string, string> {
 
   const groups: Record<string, Modules> = {
     // A worker cannot run a chunk that needs a page, so what workers use comes first.
-    helpers: shared(workers, union(entry, slides, layouts, kit, stillCover, picture)),
-    kernel: union(
+    'helpers': shared(workers, union(entry, slides, layouts, kit, stillCover, picture)),
+    'kernel': union(
       shared(workers, union(replay, run, cover, ...scenes.map(scene))),
       shared(union(...worlds.map(world)), lab),
       shared(...worlds.filter(name => name !== 'kafka').map(world)),
     ),
-    raft: shared(world('etcd'), world('kafka')),
-    etcd: shared(world('etcd'), world('platform-etcd')),
-    quorums: shared(workers, usedBy('/EightNames.vue')),
-    architecture: shared(workers, union(article, lab)),
+    'raft': shared(world('etcd'), world('kafka')),
+    'etcd': shared(world('etcd'), world('platform-etcd')),
+    'quorums': shared(workers, usedBy('/EightNames.vue')),
+    'architecture': shared(workers, union(article, lab)),
     ...Object.fromEntries(worlds.map(name => [`world-${name}`, world(name)])),
-    index: entry,
+    'index': entry,
     layouts,
     slides,
     kit,
-    common: shared(union(replay, run), union(cover, article, lab, audit)),
+    'common': shared(union(replay, run), union(cover, article, lab, audit)),
     ...Object.fromEntries(scenes.map(name => [`scene-${name}`, scene(name)])),
-    catalogue: shared(replay, union(run, withoutPlayer)),
+    'catalogue': shared(replay, union(run, withoutPlayer)),
     run,
     replay,
     picture,
-    comparison: shared(lab, union(article, audit)),
+    'comparison': shared(lab, union(article, audit)),
     lab,
+    // The article needs all of these at once, and small files compress badly.
+    'still-cover': stillCover,
+    'summary': usedBy('/SummarySheets.vue'),
   }
   const chunkNames = new Map<string, string>()
   for (const [name, modules] of Object.entries(groups))
