@@ -67,11 +67,13 @@ export function measureSlides(slides: Element[]): DrawnSlide[] {
 
   /** What the transforms of an element and of its ancestors make of its height. Zero if it is not drawn. */
   function screenScaleOf(element: Element): number {
-    if (element instanceof SVGGraphicsElement) {
-      const matrix = element.getScreenCTM()
-      return matrix && element.getClientRects().length > 0 ? Math.hypot(matrix.c, matrix.d) : 0
-    }
     if (element.getClientRects().length === 0) return 0
+    if (element instanceof SVGGraphicsElement && element.ownerSVGElement) {
+      // WebKit's `getScreenCTM` leaves out the transforms of the HTML around a drawing.
+      const { c = 0, d = 0 } = element.getCTM() ?? {}
+      const svg = element.ownerSVGElement
+      return Math.hypot(c, d) * screenScaleOf(svg.ownerSVGElement ? svg.parentElement! : svg)
+    }
     // A box's rounded height would give a wrong scale to one line of text.
     const { transform, scale } = getComputedStyle(element)
     const { c, d } = new DOMMatrix(transform)
