@@ -1,15 +1,13 @@
 /** A slide that is too tall or too wide shrinks, and stays legible unless the speaker is told. */
-import { cpSync, mkdtempSync, realpathSync, rmSync } from 'node:fs'
+import { mkdtempSync, realpathSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join } from 'node:path'
 import type { Locator, Page } from 'playwright-chromium'
 import { afterAll, beforeAll, expect, it, onTestFinished } from 'vitest'
 import { describeFaults, measureSlides } from '../../core/paper/overflow.ts'
-import { ROOT } from '../../scripts/deck/deck.ts'
-import { write } from '../support/deck-files.ts'
-import { buildProject, copyProject, runScript } from '../support/project.ts'
+import { runScript } from '../support/project.ts'
 import { startDeck, waitForSlide, type Deck } from './support.ts'
-import { FILES, SLIDES } from './tall-slides.ts'
+import { buildTallSlides, leastImageHeightOf, SLIDES } from './tall-slides.ts'
 
 const ALIASES = Object.keys(SLIDES)
 const numberOf = (alias: string) => ALIASES.indexOf(alias) + 2
@@ -18,11 +16,7 @@ const root = mkdtempSync(join(realpathSync(tmpdir()), 'deck-tall-'))
 let deck: Deck
 
 beforeAll(async () => {
-  copyProject(root)
-  rmSync(join(root, 'pages'), { recursive: true })
-  cpSync(join(ROOT, 'tests/e2e/fixtures/sampler/public'), join(root, 'public'), { recursive: true })
-  write(root, FILES)
-  await buildProject(root, ['--without-prerendering'])
+  await buildTallSlides(root)
   deck = await startDeck(join(root, 'dist'), '/', root)
 })
 afterAll(async () => {
@@ -76,17 +70,16 @@ const copiesOf = (page: Page, alias: string) => page.locator(`.slidev-page-${num
 
 /** @returns its sizes */
 async function expectFit(slide: Locator, alias: string) {
-  const { keepsSize = false, warning, hasLargeImage = false, body } = SLIDES[alias]
+  const { keepsSize = false, warning } = SLIDES[alias]
   const state = async () => {
     const { scale, title, text, code, smallText, label, image } = await slide.evaluate(measure)
     const smallest = Math.min(...[text, code, smallText, label].filter(size => size !== undefined))
-    const leastImageHeight = Math.floor(552 * (hasLargeImage ? 2 / 5 : 1 / 5))
     return {
       keepsSize: scale === 1,
       warning: describeFaults((await slide.evaluateAll(measureSlides))[0]),
       title,
       isLegible: keepsSize || warning !== undefined || smallest >= 12,
-      keepsImage: !body.includes('salle') || image! >= leastImageHeight,
+      keepsImage: (image ?? 0) >= leastImageHeightOf(SLIDES[alias]),
     }
   }
   await expect.poll(state, { message: alias }).toEqual({

@@ -1,4 +1,9 @@
 /** Slides that a speaker might write, and what shrinking must make of each. */
+import { cpSync, rmSync } from 'node:fs'
+import { join } from 'node:path'
+import { ROOT } from '../../scripts/deck/deck.ts'
+import { write } from '../support/deck-files.ts'
+import { buildProject, copyProject } from '../support/project.ts'
 
 const repeat = (count: number, line: (i: number) => string) =>
   Array.from({ length: count }, (_, i) => line(i)).join('\n')
@@ -15,6 +20,8 @@ const magicMove = `\`\`\`\`md magic-move\n${fence(lines(3))}\n${fence(lines(16))
 const MARK = 'Le témoin répond en <span v-mark.circle.red>4 ms</span>.'
 const TEXT = 'Une phrase.\n\n'
 const PHOTO = '![Une salle](/salle.svg)\n\n'
+/** The talk's, since the height of a line of code in a system's font differs between browsers. */
+const FONTS = '{ provider: none, mono: Atkinson Hyperlegible Mono Variable }'
 
 interface Slide {
   body: string
@@ -127,10 +134,15 @@ export const SLIDES: Record<string, Slide> = {
   'endless': { body: `${bullets(6)}\n\n${fence(lines(20))}`, warning: /^déborde/ },
 }
 
-/** The deck that holds them, over the files of `fixtures/sampler/public`. */
-export const FILES = {
+/** In px of the 980 × 552 slide. */
+export function leastImageHeightOf({ body, hasLargeImage }: Slide): number {
+  if (!body.includes('salle')) return 0
+  return Math.floor(552 * (hasLargeImage ? 2 / 5 : 1 / 5))
+}
+
+const FILES = {
   'slides.md': [
-    '---\ntheme: none\npreloadImages: false\nfonts: { provider: none }\n---\n\n# Essai\n',
+    `---\ntheme: none\npreloadImages: false\nfonts: ${FONTS}\n---\n\n# Essai\n`,
     ...Object.entries(SLIDES).map(
       ([alias, { body, header = '' }]) => `---\nrouteAlias: ${alias}\n${header}\n---\n\n# Un essai\n\n${body}\n`,
     ),
@@ -138,4 +150,13 @@ export const FILES = {
   'snippets/long.yaml': lines(20),
   'public/petite-salle.svg':
     '<svg xmlns="http://www.w3.org/2000/svg" width="320" height="240"><rect width="320" height="240" fill="teal"/></svg>',
+}
+
+/** Builds them in the `dist` of an empty folder, after a title slide. */
+export async function buildTallSlides(root: string): Promise<void> {
+  copyProject(root)
+  rmSync(join(root, 'pages'), { recursive: true })
+  cpSync(join(ROOT, 'tests/e2e/fixtures/sampler/public'), join(root, 'public'), { recursive: true })
+  write(root, FILES)
+  await buildProject(root, ['--without-prerendering'])
 }

@@ -10,6 +10,7 @@ import { isDeepStrictEqual } from 'node:util'
 import { fingerprints, playAll, RATES } from '../e2e/pages/hashes.ts'
 import { withBuiltDeck } from '../../scripts/build/build.ts'
 import { serveDist } from '../../scripts/build/server.ts'
+import { checkTallSlides } from './engine-fit.ts'
 import { checkDrag, checkEveryClick, checkReloadAndClose } from './engine-talk.ts'
 import type { Engine } from './engine.ts'
 import { bundle } from './page.ts'
@@ -32,6 +33,7 @@ export async function checkEngine(engine: Engine): Promise<void> {
       await report('Dragging a control plane', checkDrag(engine, file))
       await report('Reloading and closing windows of the single file', checkReloadAndClose(engine, file))
       await report('Reloading and closing windows on localhost', checkReloadAndClose(engine, server.url))
+      await report('Slides that are too tall or too wide', checkTallSlides(engine))
     } finally {
       await server.close()
     }

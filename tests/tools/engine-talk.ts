@@ -83,7 +83,7 @@ async function openWindows(engine: Engine, url: string): Promise<Tab[]> {
   return windows
 }
 
-async function waitForClick(tabs: Tab[], { no, click }: { no: number; click: number }): Promise<void> {
+export async function waitForClick(tabs: Tab[], { no, click }: { no: number; click: number }): Promise<void> {
   for (const tab of tabs) await waitFor(tab, `slide ${no}, click ${click}`, isShown, [no, click] as const)
 }
 
