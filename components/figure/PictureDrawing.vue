@@ -133,7 +133,7 @@ const arrows = computed(() =>
 }
 .caption.wide {
   /* Margins make a slide wider. Past this height, the caption would be as large as the title. */
-  max-height: 46px;
+  max-height: calc(46px / var(--body-scale, 1));
 }
 .shapes {
   flex: auto;

@@ -150,6 +150,17 @@ it.each(['photo-in-a-short-box', 'photo-in-a-narrow-box'])('keeps the %s clear o
   expect(Math.max(...gaps)).toBeGreaterThan(-3)
 })
 
+it.each(['drawing', 'drawing-without-room'])('keeps the caption of the %s, and stays clear of the text', async alias => {
+  const page = await open(`${alias}?replay=0`)
+  const slide = copiesOf(page, alias)
+  await expectFit(slide, alias)
+  const [caption, shapes, text] = await Promise.all(
+    ['.caption text', 'svg.shapes', 'li'].map(each => slide.locator(each).first().boundingBox()),
+  )
+  expect(caption!.height).toBeGreaterThan(34)
+  expect(text!.y - shapes!.y - shapes!.height).toBeGreaterThan(-3)
+})
+
 it('does not enlarge a small image', async () => {
   const page = await open('small-image?replay=0')
   await expect.poll(async () => (await copiesOf(page, 'small-image').evaluate(measure)).image).toBe(40)

@@ -41,7 +41,7 @@ export interface Picture {
   graphics: Graphic[]
   /** Its height if the text took none of it. */
   ownHeight: number
-  /** The height of what is not a graphic, such as a caption. */
+  /** The height of what is not a graphic: a drawing's caption, which keeps its size like the title. */
   frameHeight: number
   hasGivenUpHeight: boolean
 }
@@ -80,7 +80,7 @@ export function holdPicture(picture: Picture, step: Step, page: HTMLElement): vo
     const [width, height] = [wanted.width, wanted.height].map(px => Math.ceil((px * share) / step.scale))
     element.style.setProperty('--min-picture-width', `${width}px`)
     element.style.setProperty('--min-picture-height', `${height}px`)
-    return frameHeight + height
+    return frameHeight / step.scale + height
   })
   const lowest = Math.ceil(page.offsetHeight * MIN_PICTURE_HEIGHT) / step.scale
   const minHeight = Math.max(hasGivenUpHeight ? Math.min(ownHeight, lowest) : 0, ...heights)
